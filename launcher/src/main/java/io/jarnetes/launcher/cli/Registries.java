@@ -85,7 +85,7 @@ public final class Registries implements AutoCloseable {
         try {
             return KeyPrefix.find(store, 0);
         } catch (ReadException e) {
-            if (!String.valueOf(e.getMessage()).endsWith("permission denied")) {
+            if (!e.isDenied()) {
                 throw e;
             }
             // This user may read only some keys.

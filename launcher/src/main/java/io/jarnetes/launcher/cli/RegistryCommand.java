@@ -9,9 +9,11 @@ import io.jarnetes.etcd.ctl.reader.ReadException;
 import io.jarnetes.inspect.InspectException;
 import io.jarnetes.inspect.backup.Revisions;
 import io.jarnetes.inspect.backup.Steps;
+import io.jarnetes.inspect.export.Export;
 import io.jarnetes.inspect.registry.Comparison;
 import io.jarnetes.inspect.registry.DeletedKey;
-import io.jarnetes.inspect.registry.Export;
+import io.jarnetes.inspect.registry.KeyHistory;
+import io.jarnetes.inspect.registry.Listing;
 import io.jarnetes.inspect.registry.Printable;
 import io.jarnetes.inspect.registry.Registry;
 import io.jarnetes.inspect.registry.RegistryOutput;
@@ -24,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import tools.jackson.databind.node.ObjectNode;
 
 /** {@code jarnetes registry}: shows as objects what API servers store in etcd. */
 public final class RegistryCommand extends OwnCommand {
@@ -38,7 +39,8 @@ public final class RegistryCommand extends OwnCommand {
               jarnetes registry diff OBJECT [REVISION [REVISION]]
               jarnetes registry du [TYPE] [-n NAMESPACE] [--top N]
               jarnetes registry changes [FROM [TO]] [--type TYPE] [-n NAMESPACE] [--all]
-              jarnetes registry export OBJECT [--rev REVISION] [--secrets]
+              jarnetes registry export OBJECT|TYPE [--rev REVISION] [--secrets] [--output-dir DIR]
+              jarnetes registry export [OBJECT|TYPE] --deleted-since REVISION [--output-dir DIR]
 
             Shows what API servers keep in etcd or in a backup of it, whether it is JSON, protobuf or
             encrypted: `ls` the keys, `get` an object, `history` who wrote it when, and `diff` what a
@@ -46,12 +48,17 @@ public final class RegistryCommand extends OwnCommand {
 
             `du` shows what fills etcd. `changes` lists what was created, changed and deleted; FROM
             and TO are revisions or backups, and without them the oldest and the newest revision.
-            `export` prints an object for `kubectl apply -f -`, and a namespace with its content;
-            if it is deleted, as it was before.
+
+            `export` prints an object, a type, or a namespace with its content; if it is deleted, as it
+            was before. Pipe that into
+            `%s -f -`.
+            With --output-dir it writes files, and prints commands that also restore field managers,
+            owners, retained volumes, a CRD's objects and their status.
 
             OBJECT is a key, /registry/deployments/default/web, or what kubectl would take:
             deploy/web, deployments/default/web, deploy web, ns/shop.
-            """;
+            """
+                    .formatted(Export.APPLY);
 
     private static final Map<String, Integer> MOST_WORDS =
             Map.of("ls", 1, "get", 2, "history", 2, "diff", 4, "du", 1, "changes", 2, "export", 2);
@@ -77,8 +84,7 @@ public final class RegistryCommand extends OwnCommand {
     private final Flag<String> type = flags.string("type", "", "Only the changes of this type.");
     private final Flag<Boolean> all =
             flags.bool("all", false, "The changes of Leases, Events and heartbeats too.");
-    private final Flag<Boolean> secrets =
-            flags.bool("secrets", false, "Export a namespace's Secrets too.");
+    private final RegistryExport export = new RegistryExport(flags, namespace, revision, output);
 
     public RegistryCommand() {
         super("registry", USAGE);
@@ -110,7 +116,7 @@ public final class RegistryCommand extends OwnCommand {
                     case "ls" -> ls(stores.main(), rest, out);
                     case "du" -> du(stores.main(), rest, invocation, out);
                     case "changes" -> changes(stores, rest, invocation, out, notes);
-                    case "export" -> export(stores.main(), rest, invocation, out, notes);
+                    case "export" -> export.run(stores.main(), rest, invocation, out, notes);
                     default -> object(command, stores.main(), rest, out);
                 }
             } catch (ReadException e) {
@@ -138,13 +144,14 @@ public final class RegistryCommand extends OwnCommand {
                     "unknown command \"%s\"%s"
                             .formatted(command, close.isEmpty() ? ": " + commands : close));
         }
-        boolean wholeNamespace = command.equals("export") && namespace.changed();
-        if (words.size() == 1 && !command.matches("ls|du|changes") && !wholeNamespace) {
+        boolean chosenByFlags = command.equals("export") && export.needsNoObject();
+        if (words.size() == 1 && !command.matches("ls|du|changes") && !chosenByFlags) {
             throw new UserException(
                     "`registry %s` needs an object, such as deployments/default/web"
                             .formatted(command));
         }
-        if (words.size() - 1 > most) {
+        if (words.size() - 1 > most
+                || (command.equals("export") && words.size() > 2 && words.get(1).contains("/"))) {
             throw unexpected(command, words.getLast());
         }
         if (!RegistryOutput.FORMATS.contains(output.get())) {
@@ -159,15 +166,14 @@ public final class RegistryCommand extends OwnCommand {
         if (managedFields.changed() && command.matches("du|changes|export")) {
             throw new UserException("--show-managed-fields is for `registry get` and `diff`");
         }
-        Map.<Flag<?>, String>of(
-                        deleted, "ls", top, "du", type, "changes", all, "changes", secrets,
-                        "export")
+        Map.<Flag<?>, String>of(deleted, "ls", top, "du", type, "changes", all, "changes")
                 .forEach((flag, owner) -> {
                     if (flag.changed() && !owner.equals(command)) {
                         throw new UserException(
                                 "--%s is for `registry %s`".formatted(flag.name(), owner));
                     }
                 });
+        export.check(command);
         return command;
     }
 
@@ -183,13 +189,13 @@ public final class RegistryCommand extends OwnCommand {
                     DeletedKey.find(
                             registry, registry.filter(String.join("", words), namespace.get())));
         } else if (words.isEmpty() && namespace.get().isEmpty()) {
-            out.types(registry.types());
+            out.types(new Listing(registry).types());
         } else if (words.isEmpty()) {
             throw new UserException(
                     "`registry ls` needs a type with --namespace: `jarnetes registry ls pods -n %s`"
                             .formatted(namespace.get()));
         } else {
-            out.keys(registry.keys(words.getFirst(), namespace.get()));
+            out.keys(new Listing(registry).keys(words.getFirst(), namespace.get()));
         }
     }
 
@@ -239,6 +245,12 @@ public final class RegistryCommand extends OwnCommand {
         if (from.store() == to.store() && from.revision() > to.revision()) {
             throw new UserException("`registry changes` takes the earlier revision first");
         }
+        // Only the earlier backup may still know the type.
+        Registry naming =
+                to.registry().names().type(type.get()).isEmpty()
+                                && from.registry().names().type(type.get()).isPresent()
+                        ? from.registry()
+                        : to.registry();
         boolean noise =
                 all.get()
                         || to.registry()
@@ -249,11 +261,7 @@ public final class RegistryCommand extends OwnCommand {
         Comparison.Result result;
         try (Steps steps = new Steps(invocation)) {
             result =
-                    new Comparison(
-                                    from,
-                                    to,
-                                    to.registry().filter(type.get(), namespace.get()),
-                                    noise)
+                    new Comparison(from, to, naming.filter(type.get(), namespace.get()), noise)
                             .run(steps);
         }
         out.changes(result);
@@ -273,36 +281,14 @@ public final class RegistryCommand extends OwnCommand {
         return new Comparison.Side(registry, Revisions.require(registry.store(), revision(word)));
     }
 
-    private void export(
-            Registry registry,
-            List<String> words,
-            Invocation invocation,
-            RegistryOutput out,
-            Consumer<String> notes) {
-        if (words.size() > 1 && words.getFirst().contains("/")) {
-            throw unexpected("export", words.getLast());
-        }
-        String object = words.isEmpty() ? "namespaces/" + namespace.get() : String.join("/", words);
-        Consumer<ObjectNode> printer =
-                manifest -> {
-                    if (invocation.stop().isDone()) {
-                        throw new UserException("interrupted");
-                    }
-                    out.manifest(manifest);
-                };
-        new Export(registry, secrets.get(), printer)
-                .run(registry.key(object, namespace.get()), revision.get())
-                .forEach(notes);
-    }
-
     private void object(String command, Registry registry, List<String> words, RegistryOutput out) {
         // Like kubectl, accepts `deploy web` for `deploy/web`.
         boolean apart = words.size() > 1 && !words.getFirst().contains("/");
         String object = apart ? words.get(0) + "/" + words.get(1) : words.getFirst();
-        String key = registry.key(object, namespace.get());
+        String key = registry.key(object, namespace.get(), revision.get());
         switch (command) {
             case "get" -> get(registry, key, out);
-            case "history" -> out.history(registry.history(key));
+            case "history" -> out.history(KeyHistory.of(registry, key));
             default -> diff(registry, key, words.subList(apart ? 2 : 1, words.size()), out);
         }
     }
@@ -329,7 +315,7 @@ public final class RegistryCommand extends OwnCommand {
         List<Long> chosen = new ArrayList<>();
         revisions.forEach(word -> chosen.add(revision(word)));
         if (chosen.isEmpty()) {
-            long last = registry.history(key).getLast().revision();
+            long last = KeyHistory.of(registry, key).getLast().revision();
             chosen.addAll(List.of(last - 1, last));
         } else if (chosen.size() == 1) {
             // Reading this key tells the revision, even to a user who may read no others.

@@ -110,8 +110,8 @@ class ChangesTest extends WithEtcd {
         assertThat(registry("changes", before, after))
                 .containsPattern("unreadable +" + MAPS + "rotated")
                 .contains(MAPS + "edited", "warning: keys that can't be read: 2;");
-        assertThat(registry("export ns/shop --secrets", "--snapshot", after))
-                .contains("name: prices", "warning: keys that can't be read: 1;");
+        assertThatThrownBy(() -> registry("export ns/shop --secrets", "--snapshot", after))
+                .hasMessageContainingAll("the export is incomplete", "/secrets/shop/db");
     }
 
     @Test
@@ -123,6 +123,8 @@ class ChangesTest extends WithEtcd {
                         apiVersion: v1
                         kind: Namespace
                         metadata:
+                          labels:
+                            kubernetes.io/metadata.name: shop
                           name: shop
                         ---
                         apiVersion: v1
@@ -130,7 +132,7 @@ class ChangesTest extends WithEtcd {
                         metadata:
                           name: prices
                         registry: this is /registry/namespaces/shop at revision 9, before its deletion began
-                        registry: Secrets left out: 1; --secrets includes them
+                        registry: left out without --secrets: secrets (1)
                         """);
         assertThat(registry("export ns shop --secrets", "--snapshot", after, withKeys()))
                 .contains("name: db");

@@ -1,10 +1,13 @@
 package io.jarnetes.launcher.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.etcd.ctl.reader.SnapshotReader;
-import io.jarnetes.inspect.registry.Export;
+import io.jarnetes.inspect.export.Export;
+import io.jarnetes.inspect.export.ExportStream;
+import io.jarnetes.inspect.export.Request;
 import io.jarnetes.inspect.registry.Registry;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -80,20 +83,22 @@ class ExportRulesTest extends WithEtcd {
             Export export =
                     new Export(
                             new Registry(file, StoredValues.inClear(), "/registry"),
-                            true,
-                            object -> exported.put(object.at("/metadata/name").asString(), object));
-            notes.addAll(export.run("/registry/namespaces/shop", 0));
+                            new Request(
+                                    "ns/shop",
+                                    "",
+                                    0,
+                                    0,
+                                    /* secrets= */ true,
+                                    /* owned= */ false,
+                                    /* uncertain= */ false,
+                                    /* folder= */ false),
+                            () -> {});
+            new ExportStream(
+                            export,
+                            object -> exported.put(object.at("/metadata/name").asString(), object))
+                    .print(words -> String.join(" ", words));
+            notes.addAll(export.sentences());
         }
-    }
-
-    private void store(String key, String type, String metadata, String rest) throws Exception {
-        String[] words = type.split(" ");
-        String name = key.substring(key.lastIndexOf('/') + 1);
-        put(
-                "/registry/" + key,
-                "{'apiVersion':'%s','kind':'%s','metadata':{'name':'%s'%s}%s}"
-                        .formatted(words[0], words[1], name, metadata, rest)
-                        .replace('\'', '"'));
     }
 
     @Test
@@ -102,8 +107,8 @@ class ExportRulesTest extends WithEtcd {
                 .containsExactly(
                         "shop", "large", "kept", "lost", "password", "manual", "main", "counting");
         assertThat(notes)
-                .anyMatch(note ->
-                        note.endsWith("secrets (1), serviceaccounts (1), statefulsets (1)"));
+                .anyMatch(note -> note.endsWith("secrets (1), serviceaccounts (1)"))
+                .anyMatch(note -> note.matches(".*--owned.*statefulsets .1."));
     }
 
     @Test
@@ -126,8 +131,14 @@ class ExportRulesTest extends WithEtcd {
     void fieldsOfANewerVersionAreNotLostSilently() throws Exception {
         // An envelope with a ConfigMap that has only the unknown field 15.
         put("/registry/configmaps/new/a", "k8s\0\n\17\n\2v1\22\tConfigMap\22\2\170\1");
-        assertThat(registry("export cm/new/a"))
-                .contains("kind: ConfigMap", "whose unknown fields are left out: 1,");
+        assertThatThrownBy(() -> registry("export cm/new/a"))
+                .hasMessageContainingAll("incomplete", "lacks fields");
+    }
+
+    @Test
+    void anOperatorsObjectsComeOnRequest() throws Exception {
+        assertThat(registry("export sts --owned"))
+                .contains("name: operated", "lose their owners: statefulsets/shop/operated");
     }
 
     @Test
@@ -138,6 +149,6 @@ class ExportRulesTest extends WithEtcd {
 
     @Test
     void aLargeObjectNeedsServerSideApply() {
-        assertThat(notes).anyMatch(note -> note.matches("configmaps/large .*--server-side`"));
+        assertThat(notes).anyMatch(note -> note.matches(".*--server-side: configmaps/shop/large"));
     }
 }

@@ -104,6 +104,17 @@ abstract class WithEtcd {
         etcdctl(value, "put " + key);
     }
 
+    /** Stores an object as JSON, which the last two arguments continue, with single quotes. */
+    public void store(String key, String type, String metadata, String rest) throws Exception {
+        String[] words = type.split(" ");
+        String name = key.substring(key.lastIndexOf('/') + 1);
+        put(
+                "/registry/" + key,
+                "{'apiVersion':'%s','kind':'%s','metadata':{'name':'%s'%s}%s}"
+                        .formatted(words[0], words[1], name, metadata, rest)
+                        .replace('\'', '"'));
+    }
+
     public void etcdctl(String input, String line, String... more) throws Exception {
         EtcdctlProgram program =
                 new EtcdctlProgram(new ByteArrayInputStream(input.getBytes(ISO_8859_1)));

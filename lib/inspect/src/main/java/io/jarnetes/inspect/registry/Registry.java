@@ -2,7 +2,6 @@ package io.jarnetes.inspect.registry;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues.Content;
-import io.jarnetes.apiserver.server.storage.codec.StoredValues.Encoding;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import io.jarnetes.base.output.Suggestion;
 import io.jarnetes.etcd.ctl.reader.Pair;
@@ -14,7 +13,7 @@ import io.jarnetes.inspect.salvage.Marks;
 import io.jarnetes.inspect.salvage.SalvageHint;
 import io.jarnetes.inspect.salvage.SalvagedStore;
 import io.jarnetes.inspect.values.KeyText;
-import io.jarnetes.inspect.values.ObjectChanges;
+import io.jarnetes.inspect.values.Ref;
 import io.jarnetes.inspect.values.RegistryNames;
 import io.jarnetes.inspect.values.RegistryNames.Place;
 import io.jarnetes.inspect.values.Value;
@@ -22,14 +21,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -42,6 +40,7 @@ public final class Registry {
     private final StoreReader store;
     private final StoredValues values;
     private final RegistryNames names;
+    private final Deletions deletions = new Deletions(this);
 
     private final Set<String> unreadable = new HashSet<>();
     private final SortedSet<String> partial = new TreeSet<>();
@@ -52,20 +51,9 @@ public final class Registry {
     public Registry(StoreReader store, StoredValues values, String prefix) {
         this.store = store;
         this.values = values;
-        this.names = new RegistryNames(prefix, this::definitions);
+        Definitions definitions = new Definitions(this);
+        this.names = new RegistryNames(prefix, definitions::current, definitions::former);
     }
-
-    /** The number of keys of a type; the type is empty for keys that belong to no API. */
-    record Count(String type, String prefix, int keys) {}
-
-    /**
-     * A write of a key.
-     *
-     * @param by its field managers
-     * @param changed the first two names of the fields that it changed
-     */
-    public record Write(
-            long revision, String event, String by, String changed, @Nullable Marks salvage) {}
 
     public StoreReader store() {
         return store;
@@ -95,31 +83,36 @@ public final class Registry {
         return oldest;
     }
 
-    private List<ObjectNode> definitions() {
-        List<ObjectNode> definitions = new ArrayList<>();
-        store.values(
-                names.root() + "apiextensions.k8s.io/customresourcedefinitions/",
-                "",
-                0,
-                found -> {
-                    ObjectNode object = object(found);
-                    if (object != null) {
-                        // Their schemas are large.
-                        Manifest.remove(object.path("spec"), "versions");
-                        definitions.add(object.retain("spec"));
-                    }
-                    return true;
-                });
-        return definitions;
+    public Deletions deletions() {
+        return deletions;
     }
 
-    /** The key that a word stands for; if there are several candidates, one that exists. */
-    public String key(String word, String namespace) {
-        List<String> keys =
-                names.keys(KeyText.parse(word), namespace.isEmpty() ? "default" : namespace);
+    /**
+     * The key that a word stands for. Of several candidates, it is one that exists at the revision,
+     * or else one that has been deleted.
+     */
+    public String key(String word, String namespace, long revision) {
+        String parsed = KeyText.parse(word);
+        String space = namespace.isEmpty() ? "default" : namespace;
+        Predicate<String> exists = key -> store.get(key, revision) != null;
+        Optional<String> found = names.keys(parsed, space).stream().filter(exists).findFirst();
+        if (found.isPresent()) {
+            return found.get();
+        }
+        if (names.type(parsed.split("/", -1)[0])
+                .filter(type -> type.name().contains("."))
+                .isPresent()) {
+            // An earlier CRD may have had this name, in another group or with another scope.
+            names.addFormer();
+        }
+        List<String> keys = names.keys(parsed, space);
         return keys.stream()
-                .filter(key -> store.get(key, 0) != null)
+                .filter(exists)
                 .findFirst()
+                .or(() ->
+                        keys.stream()
+                                .filter(key -> keys.size() > 1 && deletions.last(key) > 0)
+                                .findFirst())
                 .orElse(keys.getFirst());
     }
 
@@ -131,9 +124,12 @@ public final class Registry {
      */
     public Predicate<String> filter(String word, String namespace) {
         String prefix = word.isEmpty() ? "" : names.prefix(KeyText.parse(word), "");
-        if (!word.isEmpty() && !word.contains("/") && names.type(word).isEmpty()) {
+        if (!word.isEmpty()
+                && !word.contains("/")
+                && names.type(word).isEmpty()
+                && deletedBelow(prefix) == 0) {
             // It may be an unknown type, or a mistake.
-            keys(word, "");
+            new Listing(this).keys(word, "");
         }
         return key -> {
             if (!word.isEmpty() && !isBelow(key, prefix)) {
@@ -148,7 +144,11 @@ public final class Registry {
         };
     }
 
-    private static boolean isBelow(String key, String prefix) {
+    long deletedBelow(String prefix) {
+        return deletions.all().keySet().stream().filter(key -> isBelow(key, prefix)).count();
+    }
+
+    static boolean isBelow(String key, String prefix) {
         return key.equals(prefix) || key.startsWith(prefix + "/");
     }
 
@@ -158,13 +158,21 @@ public final class Registry {
      * @throws InspectException if it can't be read
      */
     public Content read(Pair pair) {
+        Content content = decode(pair, values::read);
+        if (content.partial()) {
+            partial.add(pair.key());
+        }
+        return content;
+    }
+
+    /** Like {@link #read}, but as an API server would serve it, and without any warning. */
+    public Content served(Pair pair) {
+        return decode(pair, values::served);
+    }
+
+    private Content decode(Pair pair, BiFunction<String, byte[], Content> decoder) {
         try {
-            Content content =
-                    values.read(KeyText.decoded(pair.key()), Objects.requireNonNull(pair.value()));
-            if (content.partial()) {
-                partial.add(pair.key());
-            }
-            return content;
+            return decoder.apply(KeyText.decoded(pair.key()), Objects.requireNonNull(pair.value()));
         } catch (StorageException e) {
             throw new InspectException(
                     Value.unreadable(pair, values, String.valueOf(e.getMessage())), e);
@@ -221,65 +229,20 @@ public final class Registry {
         return new RegistryOutput.Side(text, revision, object, Marks.of(store, pair));
     }
 
-    /**
-     * The writes of a key, oldest first.
-     *
-     * @throws InspectException if etcd has none
-     */
-    public List<Write> history(String key) {
-        List<Write> writes = new ArrayList<>();
-        @Nullable ObjectNode[] last = new ObjectNode[1];
-        store.history(
-                key,
-                pair -> {
-                    ObjectNode before = last[0];
-                    ObjectNode now = object(pair);
-                    String by = "";
-                    String changed = "";
-                    if (writes.isEmpty() && pair.version() > 1) {
-                        changed =
-                                store instanceof SalvagedStore
-                                        ? "(earlier revisions are lost)"
-                                        : "(earlier revisions are compacted)";
-                    } else if (pair.version() > 1
-                            && writes.getLast().salvage() instanceof Marks marks
-                            && (before == null || marks.mayBeOutdated())) {
-                        changed = "(the previous value is unknown)";
-                    } else if (now != null) {
-                        by = String.join(",", ObjectChanges.writers(before, now));
-                        if (before != null) {
-                            changed =
-                                    ObjectChanges.areas(before, now)
-                                            .collect(Collectors.joining(", "));
-                        }
-                    }
-                    writes.add(
-                            new Write(
-                                    pair.revision(),
-                                    ObjectChanges.event(pair.version()),
-                                    by,
-                                    changed,
-                                    Marks.of(store, pair)));
-                    last[0] = now;
-                });
-        if (writes.isEmpty()) {
-            throw missing(key, 0);
-        }
-        return writes;
-    }
-
-    private List<Pair> writes(String key) {
+    List<Pair> writes(String key) {
         List<Pair> writes = new ArrayList<>();
         store.history(key, pair -> writes.add(pair.withoutValue()));
         return writes;
     }
 
-    /** The revision of a key's last deletion; 0 if the history has none. */
-    long lastDeletion(String key) {
-        return writes(key).stream().filter(Pair::deleted).mapToLong(Pair::revision).max().orElse(0);
+    /** Helm marks a release like this first, and refuses to upgrade it afterwards. */
+    private static boolean isUninstalled(@Nullable ObjectNode object) {
+        return object != null
+                && Ref.text(object, "/metadata/labels/owner").equals("helm")
+                && Ref.text(object, "/metadata/labels/status").startsWith("uninstall");
     }
 
-    static boolean isTerminating(@Nullable ObjectNode object) {
+    public static boolean isTerminating(@Nullable ObjectNode object) {
         return object != null && object.at("/metadata/deletionTimestamp").isString();
     }
 
@@ -289,94 +252,17 @@ public final class Registry {
      *
      * @return 0 if it is compacted
      */
-    long lastIntact(String key, long revision) {
+    public long lastIntact(String key, long revision) {
         while (revision >= oldest()) {
             Pair pair = store.get(key, revision);
-            if (pair == null || !isTerminating(object(pair))) {
+            ObjectNode object = object(pair);
+            if (pair == null || !(isTerminating(object) || isUninstalled(object))) {
                 return revision;
             }
             revision = pair.revision() - 1;
         }
         return 0;
     }
-
-    /** All keys of the API servers, counted by type. */
-    public List<Count> types() {
-        Map<String, Count> counts = new TreeMap<>();
-        List<RegistryNames.Type> types = names.types();
-        store.keys(
-                names.root(),
-                0,
-                found -> {
-                    String key = found.key();
-                    RegistryNames.Type type =
-                            types.stream()
-                                    .filter(each -> key.startsWith(each.prefix()))
-                                    .findFirst()
-                                    .orElse(null);
-                    String prefix =
-                            type == null
-                                    ? key.substring(0, key.lastIndexOf('/') + 1)
-                                    : type.prefix();
-                    Count one = new Count(type == null ? "" : type.name(), KeyText.of(prefix), 1);
-                    counts.merge(
-                            prefix,
-                            one,
-                            (a, b) -> new Count(a.type(), a.prefix(), a.keys() + b.keys()));
-                });
-        return List.copyOf(counts.values());
-    }
-
-    /**
-     * The keys of a type or below a prefix, without their values.
-     *
-     * @throws InspectException if there are none
-     */
-    public List<Listed> keys(String word, String namespace) {
-        String prefix = names.prefix(KeyText.parse(word), namespace);
-        List<Listed> keys = new ArrayList<>();
-        store.values(
-                prefix,
-                "",
-                0,
-                found -> {
-                    if (isBelow(found.key(), prefix)) {
-                        keys.add(
-                                new Listed(
-                                        KeyText.of(found.key()),
-                                        found.revision(),
-                                        found.version(),
-                                        found.valueBytes(),
-                                        StoredValues.encoding(
-                                                Objects.requireNonNull(found.value())),
-                                        Marks.of(store, found)));
-                    }
-                    return true;
-                });
-        if (keys.isEmpty()) {
-            List<String> known =
-                    names.types().stream().flatMap(type -> type.aliases().stream()).toList();
-            String close = known.contains(word) ? "" : Suggestion.of(word, known);
-            throw new InspectException(
-                    "no key begins with %s/%s"
-                            .formatted(
-                                    KeyText.of(prefix),
-                                    close.isEmpty()
-                                            ? "; `jarnetes registry ls` shows what there is"
-                                                    + salvageHint()
-                                            : close));
-        }
-        return keys;
-    }
-
-    /** An entry in a list of keys. */
-    record Listed(
-            String key,
-            long revision,
-            long version,
-            int bytes,
-            Encoding encoding,
-            @Nullable Marks salvage) {}
 
     /**
      * The error for a missing key, with a suggestion.
@@ -405,7 +291,7 @@ public final class Registry {
                             : "%s wasn't there at revision %d; `jarnetes registry history %s` shows when it was"
                                     .formatted(text, revision, text));
         }
-        String near = KeyText.of(near(key));
+        String near = KeyText.of(near(key, revision));
         return new InspectException(
                 "there is no key %s%s%s"
                         .formatted(
@@ -430,7 +316,7 @@ public final class Registry {
      * Another key of the same type, for the suggestion: with the same name in another namespace, or
      * with a similar name.
      */
-    private String near(String key) {
+    private String near(String key, long revision) {
         String prefix =
                 names.typeOf(key)
                         .map(RegistryNames.Type::prefix)
@@ -440,7 +326,7 @@ public final class Registry {
         }
         String name = key.substring(key.lastIndexOf('/') + 1);
         List<String> others = new ArrayList<>();
-        store.keys(prefix, 0, found -> others.add(found.key()));
+        store.keys(prefix, revision, found -> others.add(found.key()));
         return others.stream()
                 .min(Comparator.comparingInt(other -> distance(name, other)))
                 .filter(other -> distance(name, other) <= Math.max(2, name.length() / 2))

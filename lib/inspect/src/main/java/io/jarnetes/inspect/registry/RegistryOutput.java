@@ -61,7 +61,7 @@ public final class RegistryOutput {
     public record Side(
             String key, long revision, @Nullable ObjectNode object, @Nullable Marks salvage) {}
 
-    public void types(List<Registry.Count> types) {
+    public void types(List<Listing.Count> types) {
         table(
                 "types",
                 List.of("type", "keys", "prefix"),
@@ -74,7 +74,7 @@ public final class RegistryOutput {
                         .toList());
     }
 
-    public void keys(List<Registry.Listed> keys) {
+    public void keys(List<Listing.Listed> keys) {
         table(
                 "keys",
                 List.of("key", "revision", "version", "bytes", "encoding"),
@@ -100,7 +100,7 @@ public final class RegistryOutput {
         return encoding.encrypted() ? encoding.provider() : encoding.format();
     }
 
-    public void history(List<Registry.Write> writes) {
+    public void history(List<KeyHistory.Write> writes) {
         table(
                 "writes",
                 List.of("revision", "event", "by", "changed"),

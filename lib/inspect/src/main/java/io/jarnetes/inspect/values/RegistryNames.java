@@ -23,7 +23,9 @@ public final class RegistryNames {
     private final String root;
     private final List<Type> types = new ArrayList<>();
     private final Supplier<List<ObjectNode>> definitions;
+    private final Supplier<List<ObjectNode>> former;
     private boolean complete;
+    private boolean withFormer;
 
     /**
      * A resource.
@@ -48,6 +50,17 @@ public final class RegistryNames {
      * @param definitions the CustomResourceDefinitions in etcd
      */
     public RegistryNames(String prefix, Supplier<List<ObjectNode>> definitions) {
+        this(prefix, definitions, List::of);
+    }
+
+    /**
+     * @param former the definitions that are gone, which are read only if the others lack a name
+     */
+    public RegistryNames(
+            String prefix,
+            Supplier<List<ObjectNode>> definitions,
+            Supplier<List<ObjectNode>> former) {
+        this.former = former;
         root = prefix + "/";
         this.definitions = definitions;
         Map<String, Type> byPrefix = new LinkedHashMap<>();
@@ -119,6 +132,18 @@ public final class RegistryNames {
         return types;
     }
 
+    /** Adds the types whose definitions are gone, after all others. */
+    public void addFormer() {
+        if (!withFormer) {
+            withFormer = true;
+            types();
+            former.get().stream()
+                    .map(each -> custom(each.path("spec")))
+                    .distinct()
+                    .forEach(types::add);
+        }
+    }
+
     private Type custom(JsonNode spec) {
         JsonNode names = spec.path("names");
         String plural = names.path("plural").asString("");
@@ -126,6 +151,7 @@ public final class RegistryNames {
         List<String> shortNames = new ArrayList<>();
         names.path("shortNames").forEach(each -> shortNames.add(each.asString("")));
         String kind = names.path("kind").asString("").toLowerCase(Locale.ROOT);
+        shortNames.addAll(List.of(kind, kind + "." + group));
         return new Type(
                 plural + "." + group,
                 aliases(plural, names.path("singular").asString(kind), group, shortNames),
@@ -137,10 +163,13 @@ public final class RegistryNames {
     public Optional<Type> type(String word) {
         String name = word.toLowerCase(Locale.ROOT);
         Optional<Type> known = named(name);
-        if (known.isPresent() || complete) {
+        if (known.isPresent() || name.isEmpty()) {
             return known;
         }
         types();
+        if (named(name).isEmpty()) {
+            addFormer();
+        }
         return named(name);
     }
 
@@ -167,17 +196,17 @@ public final class RegistryNames {
         List<String> keys = new ArrayList<>();
         int slash = word.indexOf('/');
         String rest = word.substring(slash + 1);
-        type(slash < 0 ? word : word.substring(0, slash))
-                .filter(type -> slash > 0 && !rest.isEmpty())
-                .ifPresent(type ->
-                        keys.add(
-                                type.prefix()
-                                        + (type.namespaced() && !rest.contains("/")
-                                                ? namespace + "/"
-                                                : "")
-                                        + rest));
+        String name = word.substring(0, Math.max(0, slash)).toLowerCase(Locale.ROOT);
+        if (!rest.isEmpty() && type(name).isPresent()) {
+            for (Type type : types) {
+                if (type.aliases().contains(name)) {
+                    boolean lacksNamespace = type.namespaced() && !rest.contains("/");
+                    keys.add(type.prefix() + (lacksNamespace ? namespace + "/" : "") + rest);
+                }
+            }
+        }
         keys.add(root + word);
-        return keys;
+        return keys.stream().distinct().toList();
     }
 
     /**

@@ -29,6 +29,11 @@ public final class ReadException extends RuntimeException {
         }
     }
 
+    /** Whether etcd's user lacks a permission. */
+    public boolean isDenied() {
+        return String.valueOf(getMessage()).endsWith("permission denied");
+    }
+
     public Reason reason() {
         return reason;
     }

@@ -1,7 +1,12 @@
-package io.jarnetes.inspect.registry;
+package io.jarnetes.inspect.export;
 
+import io.jarnetes.apiserver.schema.ResourceTable;
 import io.jarnetes.inspect.values.Ref;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
@@ -10,6 +15,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Removes from a stored object what the cluster has added, so that it can be created again. */
 final class Manifest {
+    static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
+
     private static final String TOKEN = "kubernetes.io/service-account-token";
 
     /** Token Secrets and volumes that a controller or admission has named. */
@@ -32,17 +39,31 @@ final class Manifest {
             Pattern.compile(
                     String.join(
                             "|",
-                            "kubectl.kubernetes.io/last-applied-configuration",
                             "deployment.kubernetes.io/.*",
                             "deprecated.daemonset.template.generation",
                             "batch.kubernetes.io/job-tracking",
                             "autoscaling.alpha.kubernetes.io/(conditions|current-metrics)",
                             "endpoints.kubernetes.io/last-change-trigger-time",
-                            "pv.kubernetes.io/(bind-completed|bound-by-controller)",
-                            "volume.(beta.)?kubernetes.io/(storage-provisioner|selected-node)",
+                            "pv.kubernetes.io/bind-completed",
                             "kubernetes.io/service-account.uid",
                             "cni.projectcalico.org/(containerID|podIPs?)",
                             "k8s.v1.cni.cncf.io/networks?-status"));
+
+    private static final Pattern BINDING =
+            Pattern.compile(
+                    "pv.kubernetes.io/bound-by-controller|volume.(beta.)?kubernetes.io/(storage-provisioner|selected-node)");
+
+    /** The lists of a Pod in which validation accepts the same key twice, and their keys. */
+    private static final Map<String, List<String>> LAX_LISTS =
+            Map.of(
+                    "env",
+                    List.of("name"),
+                    "imagePullSecrets",
+                    List.of("name"),
+                    "hostAliases",
+                    List.of("ip"),
+                    "ports",
+                    List.of("containerPort", "protocol"));
 
     private static final Pattern FINALIZERS =
             Pattern.compile("foregroundDeletion|orphan|(.*\\.)?kubernetes\\.io/.*");
@@ -53,7 +74,7 @@ final class Manifest {
     private Manifest() {}
 
     /** The kind, with its group unless that is the core group: {@code Job.batch}. */
-    static String kind(ObjectNode object) {
+    static String kind(JsonNode object) {
         String group = group(object);
         return Ref.text(object, "/kind") + (group.isEmpty() ? "" : "." + group);
     }
@@ -78,7 +99,12 @@ final class Manifest {
         switch (kind(object)) {
             case "Namespace" -> object.remove("spec");
             case "Service" -> service(spec, stored);
-            case "Pod" -> pod(spec);
+            case "Pod" -> pod(spec, stored);
+            case "PersistentVolumeClaim" -> {
+                if (!spec.has("volumeName")) {
+                    unbind(object);
+                }
+            }
             case "Job.batch" -> job(object);
             case "ServiceAccount" -> removeItems(object, "secrets", Manifest::hasTokenName);
             case "PersistentVolume" -> remove(spec.path("claimRef"), "uid", "resourceVersion");
@@ -113,9 +139,7 @@ final class Manifest {
 
     /** Keeps the addresses and ports that somebody has chosen, as managedFields show. */
     private static void service(JsonNode spec, ObjectNode stored) {
-        List<JsonNode> chosen = stored.at("/metadata/managedFields").findValues("f:spec");
-        Predicate<String> allocated =
-                field -> chosen.stream().allMatch(each -> each.at(field).isMissingNode());
+        Predicate<String> allocated = unmanaged(stored);
         if (!Ref.text(spec, "/clusterIP").equals("None") && allocated.test("/f:clusterIP")) {
             remove(spec, "clusterIP", "clusterIPs");
         }
@@ -132,9 +156,49 @@ final class Manifest {
         }
     }
 
-    private static void pod(JsonNode spec) {
-        // Admission sets the last three, and refuses other values than its own.
-        remove(spec, "nodeName", "ephemeralContainers", "priority", "preemptionPolicy", "overhead");
+    /** Accepts the fields of the spec that no client has written, such as {@code /f:nodeName}. */
+    private static Predicate<String> unmanaged(ObjectNode stored) {
+        List<JsonNode> chosen = stored.at("/metadata/managedFields").findValues("f:spec");
+        return field -> chosen.stream().allMatch(each -> each.at(field).isMissingNode());
+    }
+
+    /** Makes a PVC ask for a new volume. */
+    static void unbind(ObjectNode claim) {
+        remove(claim.path("spec"), "volumeName");
+        removeEntries(claim.path("metadata"), "annotations", BINDING);
+    }
+
+    /** Whether server-side apply refuses a built-in object that a create accepts. */
+    static boolean hasDuplicates(ObjectNode object) {
+        return ResourceTable.builtIn().group(group(object)).isPresent()
+                && LAX_LISTS.entrySet().stream()
+                        .anyMatch(lax ->
+                                object.findValues(lax.getKey()).stream()
+                                        .anyMatch(list -> repeats(list, lax.getValue())));
+    }
+
+    private static boolean repeats(JsonNode list, List<String> key) {
+        Set<List<JsonNode>> seen = new HashSet<>();
+        return list.isArray()
+                && list.valueStream()
+                        .filter(item -> item.has(key.getFirst()))
+                        .anyMatch(item -> !seen.add(key.stream().map(item::path).toList()));
+    }
+
+    private static void pod(JsonNode spec, ObjectNode stored) {
+        remove(spec, "ephemeralContainers");
+        // The scheduler and admission set these again, and admission refuses other values.
+        List<String> added =
+                new ArrayList<>(List.of("nodeName", "priority", "preemptionPolicy", "overhead"));
+        if (!stored.at("/metadata/managedFields").isEmpty()
+                && Ref.text(spec, "/serviceAccountName").equals("default")) {
+            // After a client-side apply of these, the user's next one would try to remove them.
+            added.addAll(List.of("serviceAccountName", "serviceAccount"));
+        }
+        Predicate<String> unmanaged = unmanaged(stored);
+        added.stream()
+                .filter(field -> unmanaged.test("/f:" + field))
+                .forEach(field -> remove(spec, field));
         removeItems(spec, "volumes", Manifest::hasTokenName);
         for (String containers : List.of("initContainers", "containers")) {
             spec.path(containers)

@@ -1,0 +1,230 @@
+package io.jarnetes.inspect.export;
+
+import io.jarnetes.inspect.export.Export.Document;
+import io.jarnetes.inspect.registry.Printable;
+import io.jarnetes.inspect.registry.RegistryOutput;
+import io.jarnetes.inspect.values.KeyText;
+import io.jarnetes.os.Platform;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Writes the steps of a recovery as numbered files that only their owner can read. Every step can
+ * be repeated. No patch ends in .yaml or .json, because applying one would empty its object.
+ */
+public final class ExportFolder {
+    private final Export export;
+    private final Path dir;
+    private final String format;
+    private final boolean batch;
+    private final Script prepare;
+    private final Script create;
+    private final Script status;
+    private final Script owners;
+    private final List<List<String>> commands = new ArrayList<>();
+    private int steps;
+    private int parts;
+
+    /**
+     * @param batch whether scripts are for cmd, and not for sh
+     */
+    public ExportFolder(Export export, Path dir, boolean json, boolean batch) {
+        this.export = export;
+        this.dir = dir;
+        this.format = json ? "json" : "yaml";
+        this.batch = batch;
+        prepare = new Script(batch);
+        create = new Script(batch);
+        status = new Script(batch);
+        owners = new Script(batch);
+    }
+
+    /**
+     * @return the words of each command to run; a batch file is a command of one word
+     */
+    public List<List<String>> write() throws IOException {
+        Platform.current().createPrivateDirectories(dir.resolve(Script.PARTS));
+        List<Item> items = export.items();
+        List<Item> crds = items.stream().filter(item -> item.is(Item.CRDS)).toList();
+        prepare();
+        run("prepare", prepare);
+        apply("crds", crds);
+        awaitCrds(items);
+        apply("objects", items.stream().filter(item -> !item.is(Item.CRDS)).toList());
+        run("create", create);
+        run("status", status);
+        run("owners", owners);
+        Files.write(
+                newFile(dir.resolve("notes.txt")),
+                export.notes().lines(Integer.MAX_VALUE).stream().map(Printable::line).toList());
+        return commands;
+    }
+
+    /** A backup can't tell what the cluster still has, so the script looks. */
+    private void prepare() throws IOException {
+        for (Item item : export.needed()) {
+            Document document = export.neededDocument(item);
+            if (document == null) {
+                continue;
+            }
+            createIfMissing(prepare, document);
+            if (item.is(Item.VOLUMES)) {
+                String result = part("patch", "");
+                prepare.add(
+                        prepare.render(
+                                part("names", names(List.of(document.manifest()))),
+                                part("template", Patches.free(document.manifest())),
+                                result),
+                        prepare.patch(result));
+            }
+        }
+    }
+
+    private void createIfMissing(Script script, Document document) throws IOException {
+        ObjectNode patch = Patches.managers(document);
+        JsonNode applied =
+                document.manifest().at("/metadata/annotations").path(Manifest.LAST_APPLIED);
+        if (applied.isString()) {
+            // kubectl create would replace this annotation.
+            patch.withObjectProperty("metadata")
+                    .putObject("annotations")
+                    .set(Manifest.LAST_APPLIED, applied);
+            Manifest.remove(document.manifest().at("/metadata/annotations"), Manifest.LAST_APPLIED);
+        }
+        String file = part("patch", Patches.json(patch));
+        script.add(
+                script.createIfMissing(
+                        part("object", Patches.json(document.manifest())),
+                        applied.isString() ? script.patchTwice(file) : script.patch(file)));
+    }
+
+    private void awaitCrds(List<Item> items) {
+        List<String> crds =
+                items.stream()
+                        .filter(Item::isCustom)
+                        .map(item -> "crd/" + KeyText.of(item.place().type()))
+                        .distinct()
+                        .toList();
+        if (!crds.isEmpty()) {
+            commands.add(
+                    Stream.concat(
+                                    Stream.of("kubectl", "wait", "--for=condition=Established"),
+                                    crds.stream())
+                            .toList());
+        }
+    }
+
+    private void apply(String name, List<Item> items) throws IOException {
+        Path file = step(name + "." + format);
+        try (PrintStream out =
+                new PrintStream(
+                        new BufferedOutputStream(Files.newOutputStream(file)),
+                        false,
+                        StandardCharsets.UTF_8)) {
+            RegistryOutput output = new RegistryOutput(out, format, 0, false);
+            for (Item item : items) {
+                Document document = export.document(item);
+                if (Manifest.hasDuplicates(document.manifest())) {
+                    createIfMissing(create, document);
+                } else {
+                    output.manifest(document.manifest());
+                }
+                restoreStatus(document);
+                restoreOwners(document);
+            }
+            if (out.checkError()) {
+                throw new IOException(file + " is incomplete; the disk may be full");
+            }
+        }
+        if (Files.size(file) == 0) {
+            Files.delete(file);
+            steps--;
+        } else {
+            commands.add(
+                    Stream.concat(
+                                    Stream.of(Export.APPLY.split(" ")),
+                                    Stream.of("-f", file.toString()))
+                            .toList());
+        }
+    }
+
+    private void restoreStatus(Document document) throws IOException {
+        if (document.lateStatus() == null) {
+            return;
+        }
+        ObjectNode patch = Patches.empty(document.manifest()).set("status", document.lateStatus());
+        status.add(status.patch(part("patch", Patches.json(patch))) + " --subresource=status");
+        if (document.item().isCustom()) {
+            export.notes()
+                    .name(
+                            "these get their status in a later step; stop their operator until then, or they may run again",
+                            document.item());
+        }
+    }
+
+    private void restoreOwners(Document document) throws IOException {
+        owners.add(owners.patch(part("patch", Patches.json(Patches.managers(document)))));
+        List<JsonNode> references = new ArrayList<>();
+        List<ObjectNode> found = new ArrayList<>();
+        for (JsonNode reference : document.stored().at("/metadata/ownerReferences")) {
+            ObjectNode owner = export.owner(document.item(), reference);
+            if (owner == null) {
+                export.notes()
+                        .name("these lose an owner that isn't in the export", document.item());
+            } else {
+                references.add(reference);
+                found.add(owner);
+            }
+        }
+        if (!found.isEmpty()) {
+            String result = part("patch", "");
+            owners.add(
+                    owners.render(
+                            part("names", names(found)),
+                            part("template", Patches.owners(document, references)),
+                            result),
+                    owners.patchTwice(result));
+        }
+    }
+
+    private static String names(List<ObjectNode> objects) {
+        return objects.stream()
+                .map(Patches::empty)
+                .map(Patches::json)
+                .collect(Collectors.joining("\n"));
+    }
+
+    private void run(String name, Script script) throws IOException {
+        if (!script.isEmpty()) {
+            Path file = Files.writeString(step(name + (batch ? ".cmd" : ".sh")), script.text());
+            commands.add(batch ? List.of(file.toString()) : List.of("sh", file.toString()));
+        }
+    }
+
+    private Path step(String name) throws IOException {
+        steps++;
+        return newFile(dir.resolve(steps + "-" + name));
+    }
+
+    private String part(String extension, String text) throws IOException {
+        parts++;
+        String name = parts + "." + extension;
+        Files.writeString(newFile(dir.resolve(Script.PARTS).resolve(name)), text);
+        return name;
+    }
+
+    private static Path newFile(Path file) throws IOException {
+        Platform.current().createPrivate(file);
+        return file;
+    }
+}

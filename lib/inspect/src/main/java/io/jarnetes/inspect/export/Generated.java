@@ -1,0 +1,109 @@
+package io.jarnetes.inspect.export;
+
+import io.jarnetes.apiserver.schema.ResourceTable;
+import io.jarnetes.inspect.registry.Comparison;
+import io.jarnetes.inspect.values.Ref;
+import io.jarnetes.inspect.values.RegistryNames.Place;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Recognizes the objects that controllers and operators create again. */
+final class Generated {
+    private static final Set<String> BOOKKEEPING =
+            Set.of(
+                    "ipaddresses",
+                    "ranges",
+                    "csinodes",
+                    "volumeattachments",
+                    "resourceslices",
+                    "csistoragecapacities");
+
+    /** What Kubernetes' controllers create for an owner. */
+    private static final Set<String> DEPENDENTS =
+            Set.of(
+                    "pods",
+                    "replicasets",
+                    "controllerrevisions",
+                    "jobs",
+                    "endpointslices",
+                    "resourceclaims");
+
+    /** An operator would create these again, but not with the same content. */
+    private static final Set<String> DATA =
+            Set.of("persistentvolumeclaims", "secrets", "configmaps");
+
+    private static final Set<String> PUBLISHED_CONFIG_MAPS =
+            Set.of(
+                    "kube-root-ca.crt",
+                    "openshift-service-ca.crt",
+                    "extension-apiserver-authentication",
+                    "kube-apiserver-legacy-service-account-token-tracking");
+
+    private Generated() {}
+
+    static boolean byType(Item item) {
+        return Comparison.NOISE.contains(item.place().type())
+                || BOOKKEEPING.contains(item.place().type());
+    }
+
+    /** For a key whose value is lost. */
+    static boolean probably(Item item) {
+        return DEPENDENTS.contains(item.place().type())
+                || item.is("endpoints")
+                || item.isDefaultAccount();
+    }
+
+    static boolean byName(Item item) {
+        return item.name().matches("(services|endpoints|endpointslices)/default/kubernetes")
+                || (item.is("configmaps") && PUBLISHED_CONFIG_MAPS.contains(item.place().name()));
+    }
+
+    static boolean byController(Item item, ObjectNode object, Lookup lookup) {
+        Place place = item.place();
+        JsonNode owner = controller(object);
+        return switch (place.type()) {
+            case "secrets" -> Manifest.isGeneratedToken(object);
+            case "serviceaccounts" -> item.isDefaultAccount() && isUnedited(object);
+            case Item.CLAIMS -> owner != null && Ref.text(owner, "/kind").equals("Pod");
+            case "endpoints" -> hasSelector(item, lookup);
+            default -> owner != null && !isOperator(owner) && DEPENDENTS.contains(place.type());
+        };
+    }
+
+    static boolean byOperator(Item item, ObjectNode object) {
+        JsonNode owner = controller(object);
+        return owner != null && isOperator(owner) && !DATA.contains(item.place().type());
+    }
+
+    private static boolean hasSelector(Item endpoints, Lookup lookup) {
+        String key =
+                lookup.key("services", endpoints.place().namespace(), endpoints.place().name());
+        ObjectNode service = lookup.object(lookup.item(key, endpoints.revision()));
+        if (service == null) {
+            // A Service is deleted just before its Endpoints.
+            service = lookup.object(lookup.last(key));
+        }
+        return service != null && !service.at("/spec/selector").isEmpty();
+    }
+
+    private static @Nullable JsonNode controller(ObjectNode object) {
+        return object.at("/metadata/ownerReferences")
+                .valueStream()
+                .filter(owner -> owner.path("controller").booleanValue(false))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static boolean isOperator(JsonNode owner) {
+        return ResourceTable.builtIn().group(Manifest.group(owner)).isEmpty();
+    }
+
+    private static boolean isUnedited(ObjectNode account) {
+        ObjectNode manifest = Manifest.of(account);
+        return Set.of("apiVersion", "kind", "metadata").containsAll(manifest.propertyNames())
+                && Set.of("name", "namespace")
+                        .containsAll(manifest.path("metadata").propertyNames());
+    }
+}

@@ -1,0 +1,43 @@
+package io.jarnetes.inspect.export;
+
+import io.jarnetes.inspect.values.KeyText;
+import io.jarnetes.inspect.values.RegistryNames.Place;
+
+/** A key, and the revision at which it is exported. */
+record Item(String key, Place place, long revision) {
+    static final String NAMESPACES = "namespaces";
+    static final String CRDS = "customresourcedefinitions";
+    static final String VOLUMES = "persistentvolumes";
+    static final String CLAIMS = "persistentvolumeclaims";
+
+    boolean is(String type) {
+        return place.type().equals(type);
+    }
+
+    boolean isCustom() {
+        return place.type().contains(".");
+    }
+
+    boolean isDefaultAccount() {
+        return is("serviceaccounts") && place.name().equals("default");
+    }
+
+    /** Whether deleting this object deletes others: a namespace's content, or a CRD's objects. */
+    boolean isContainer() {
+        return is(NAMESPACES) || is(CRDS);
+    }
+
+    boolean contains(Place other) {
+        return isContainer() && place.name().equals(is(CRDS) ? other.type() : other.namespace());
+    }
+
+    Item at(long other) {
+        return new Item(key, place, other);
+    }
+
+    /** The name in notes, which the commands accept too. */
+    String name() {
+        String namespace = place.namespace().isEmpty() ? "" : place.namespace() + "/";
+        return KeyText.of(place.type() + "/" + namespace + place.name());
+    }
+}

@@ -1,0 +1,72 @@
+package io.jarnetes.inspect.export;
+
+import io.jarnetes.inspect.export.Export.Document;
+import io.jarnetes.inspect.values.Ref;
+import io.jarnetes.kubemodel.GoJson;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Merge patches for what a create can't set. Each also names its object. */
+final class Patches {
+    private Patches() {}
+
+    static ObjectNode empty(ObjectNode object) {
+        ObjectNode patch = object.deepCopy().retain("apiVersion", "kind", "metadata");
+        patch.withObjectProperty("metadata").retain("name", "namespace");
+        return patch;
+    }
+
+    /** A create gives all fields to its writer, whatever managedFields it has. */
+    static ObjectNode managers(Document document) {
+        ObjectNode patch = empty(document.manifest());
+        ArrayNode entries = patch.withObjectProperty("metadata").putArray("managedFields");
+        document.stored().at("/metadata/managedFields").forEach(entries::add);
+        if (entries.isEmpty()) {
+            // One empty entry clears the list.
+            entries.addObject();
+        }
+        return patch;
+    }
+
+    /** A Go template that takes the owners, in the order of the references, for their new UIDs. */
+    static String owners(Document document, List<JsonNode> references) {
+        ObjectNode patch = managers(document);
+        patch.withObjectProperty("metadata").putArray("ownerReferences").addAll(references);
+        String template = literal(patch);
+        for (int i = 0; i < references.size(); i++) {
+            String owner = references.size() == 1 ? "" : "(index .items " + i + ")";
+            String uid = Ref.text(references.get(i), "/uid");
+            // The keys of managedFields have the reference's UID too, as JSON within a string.
+            for (String form : List.of("\"uid\":\"%s\"", "\\\"uid\\\":\\\"%s\\\"")) {
+                template =
+                        template.replace(
+                                form.formatted(uid),
+                                form.formatted("{{" + owner + ".metadata.uid}}"));
+            }
+        }
+        return template;
+    }
+
+    /**
+     * A Go template that takes a PV. If that is Released, it becomes available for a PVC with its
+     * last PVC's name. A bound PV stays as it is, or its PVC would be lost.
+     */
+    static String free(ObjectNode volume) {
+        ObjectNode patch = empty(volume);
+        patch.putObject("spec").putObject("claimRef").putNull("uid").putNull("resourceVersion");
+        return "{{if eq .status.phase \"Released\"}}%s{{else}}%s{{end}}"
+                .formatted(" " + literal(patch), " " + literal(empty(volume)));
+    }
+
+    /** In JSON, two opening braces can only be part of a string. */
+    private static String literal(ObjectNode object) {
+        return json(object).replace("{{", "\\u007b\\u007b");
+    }
+
+    static String json(ObjectNode object) {
+        return new String(GoJson.compact(object), StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,73 @@
+package io.jarnetes.inspect.export;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Calls of kubectl, as a script for sh or cmd. It passes its arguments on to kubectl, continues
+ * after a failure, and then ends with status 1. It has only numbered files and fixed words, so
+ * nothing in a backup can become a command.
+ */
+final class Script {
+    static final String PARTS = "parts";
+
+    private final boolean batch;
+    private final List<String> lines = new ArrayList<>();
+
+    Script(boolean batch) {
+        this.batch = batch;
+    }
+
+    boolean isEmpty() {
+        return lines.isEmpty();
+    }
+
+    /** Adds commands, of which each runs only if the one before has succeeded. */
+    void add(String... commands) {
+        lines.add(String.join(" && ", commands) + (batch ? " || set status=1" : " || status=1"));
+    }
+
+    /** Creates the object in a file unless it exists, and then runs another command. */
+    String createIfMissing(String part, String then) {
+        return "%s >%s 2>&1 || (%s && %s)"
+                .formatted(
+                        kubectl("get", part),
+                        batch ? "nul" : "/dev/null",
+                        kubectl("create", part),
+                        then);
+    }
+
+    /** The file both names the object and is the patch. */
+    String patch(String part) {
+        return kubectl("patch", part) + " --type=merge --patch-file " + path(part);
+    }
+
+    /** A patch's writer gets the fields that it changes; the second patch hands them back. */
+    String patchTwice(String part) {
+        return patch(part) + " && " + patch(part);
+    }
+
+    /** Fills a Go template with objects as the cluster has them. */
+    String render(String objects, String template, String result) {
+        return "%s -o go-template-file --template %s > %s"
+                .formatted(kubectl("get", objects), path(template), path(result));
+    }
+
+    private String kubectl(String verb, String part) {
+        return "kubectl %s %s -f %s".formatted(verb, batch ? "%*" : "\"$@\"", path(part));
+    }
+
+    private String path(String part) {
+        return (batch ? "\"%~dp0" + PARTS + "\\" : "\"$here/" + PARTS + "/") + part + "\"";
+    }
+
+    String text() {
+        return batch
+                ? "@echo off\r\nsetlocal\r\nset status=0\r\n"
+                        + String.join("\r\n", lines)
+                        + "\r\nexit /b %status%\r\n"
+                : "here=$(dirname \"$0\")\nstatus=0\n"
+                        + String.join("\n", lines)
+                        + "\nexit $status\n";
+    }
+}

@@ -1,0 +1,12 @@
+/**
+ * Turns stored objects into manifests that bring them back, for {@code jarnetes registry export}.
+ *
+ * <p>{@code Selection} finds the keys of a {@link Request} and their revisions. {@link Export} adds
+ * what they depend on, and makes the manifests. {@link ExportStream} prints them for one call of
+ * kubectl, and {@link ExportFolder} writes all steps of a recovery. Whatever is left out is counted
+ * in the notes. Objects are read again when they are written, so that few are in memory at a time.
+ */
+@NullMarked
+package io.jarnetes.inspect.export;
+
+import org.jspecify.annotations.NullMarked;

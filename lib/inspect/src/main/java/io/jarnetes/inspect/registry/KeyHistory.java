@@ -1,0 +1,74 @@
+package io.jarnetes.inspect.registry;
+
+import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.inspect.InspectException;
+import io.jarnetes.inspect.salvage.Marks;
+import io.jarnetes.inspect.salvage.SalvagedStore;
+import io.jarnetes.inspect.values.ObjectChanges;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Describes the writes of a key, for {@code registry history}. */
+public final class KeyHistory {
+    private KeyHistory() {}
+
+    /**
+     * A write of a key.
+     *
+     * @param by its field managers
+     * @param changed the first two names of the fields that it changed
+     */
+    public record Write(
+            long revision, String event, String by, String changed, @Nullable Marks salvage) {}
+
+    /**
+     * The writes of a key, oldest first.
+     *
+     * @throws InspectException if etcd has none
+     */
+    public static List<Write> of(Registry registry, String key) {
+        StoreReader store = registry.store();
+        List<Write> writes = new ArrayList<>();
+        @Nullable ObjectNode[] last = new ObjectNode[1];
+        store.history(
+                key,
+                pair -> {
+                    ObjectNode before = last[0];
+                    ObjectNode now = registry.object(pair);
+                    String by = "";
+                    String changed = "";
+                    if (writes.isEmpty() && pair.version() > 1) {
+                        changed =
+                                store instanceof SalvagedStore
+                                        ? "(earlier revisions are lost)"
+                                        : "(earlier revisions are compacted)";
+                    } else if (pair.version() > 1
+                            && writes.getLast().salvage() instanceof Marks marks
+                            && (before == null || marks.mayBeOutdated())) {
+                        changed = "(the previous value is unknown)";
+                    } else if (now != null) {
+                        by = String.join(",", ObjectChanges.writers(before, now));
+                        if (before != null) {
+                            changed =
+                                    ObjectChanges.areas(before, now)
+                                            .collect(Collectors.joining(", "));
+                        }
+                    }
+                    writes.add(
+                            new Write(
+                                    pair.revision(),
+                                    ObjectChanges.event(pair.version()),
+                                    by,
+                                    changed,
+                                    Marks.of(store, pair)));
+                    last[0] = now;
+                });
+        if (writes.isEmpty()) {
+            throw registry.missing(key, 0);
+        }
+        return writes;
+    }
+}
