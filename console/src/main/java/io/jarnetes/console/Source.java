@@ -4,7 +4,6 @@ import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.console.store.Commands;
 import io.jarnetes.etcd.ctl.client.ClientConfig;
 import io.jarnetes.etcd.ctl.reader.ClusterReader;
-import io.jarnetes.etcd.ctl.reader.SnapshotReader;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
 import java.util.List;
 
@@ -52,7 +51,7 @@ public record Source(
                 etcdctlFlags);
     }
 
-    public static Source snapshot(String file, SnapshotReader store, StoredValues values) {
+    public static Source snapshot(String file, StoreReader store, StoredValues values) {
         return new Source(SNAPSHOT, file, store, values, List.of(), List.of());
     }
 

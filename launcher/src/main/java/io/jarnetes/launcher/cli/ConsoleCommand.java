@@ -64,7 +64,9 @@ public final class ConsoleCommand extends OwnCommand {
         flagsOnly(words);
         if (snapshot.changed()) {
             source.refuseEtcdFlags();
-            try (Backup backup = DataDirectory.openBackup(Path.of(snapshot.get()), invocation)) {
+            try (Backup backup =
+                    DataDirectory.openBackup(
+                            Path.of(snapshot.get()), Backup.Damage.REFUSE, invocation)) {
                 StoredValues values = source.valuesOf(backup, invocation.env());
                 ConsoleConfig config = config(invocation);
                 serve(

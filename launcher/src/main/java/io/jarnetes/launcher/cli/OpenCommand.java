@@ -134,7 +134,7 @@ public final class OpenCommand extends OwnCommand {
 
         int ofBackup(Path path) throws IOException, InterruptedException {
             source.refuseEtcdFlags("a backup");
-            try (Backup backup = DataDirectory.openBackup(path, invocation)) {
+            try (Backup backup = DataDirectory.openBackup(path, Backup.Damage.REFUSE, invocation)) {
                 StoredValues values = source.valuesOf(backup, invocation.env());
                 String name = path.toString();
                 return serve(

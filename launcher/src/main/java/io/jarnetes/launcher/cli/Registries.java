@@ -68,7 +68,7 @@ public final class Registries implements AutoCloseable {
         if (path.isEmpty()) {
             throw new UserException("the name of the backup is empty");
         }
-        Backup backup = DataDirectory.openBackup(Path.of(path), invocation);
+        Backup backup = DataDirectory.openBackup(Path.of(path), Backup.Damage.REFUSE, invocation);
         closers.add(backup::close);
         return add(backup.store(), source.valuesOf(backup, invocation.env()));
     }

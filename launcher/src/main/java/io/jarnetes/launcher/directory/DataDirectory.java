@@ -361,7 +361,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /** Opens any backup, including a stopped cluster's data directory with its encryption keys. */
-    public static Backup openBackup(Path source, Invocation invocation) {
+    public static Backup openBackup(Path source, Backup.Damage damage, Invocation invocation) {
         if (Files.isDirectory(source) && DirectoryLock.isHeld(source)) {
             throw new UserException(
                     "%s is in use by a running cluster; read that with --data-dir %s"
@@ -377,6 +377,6 @@ public final class DataDirectory implements AutoCloseable {
                                                 .map(MemberData::revision)
                                                 .orElse(0L)))
                         .orElse(source);
-        return Backup.open(data, Files.isReadable(keys) ? keys : null, invocation);
+        return Backup.open(data, Files.isReadable(keys) ? keys : null, damage, invocation);
     }
 }

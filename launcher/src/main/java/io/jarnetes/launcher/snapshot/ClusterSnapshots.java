@@ -67,7 +67,9 @@ public final class ClusterSnapshots {
     /** Returns the saved revision. */
     public long save(Path file, Instant now) {
         try (TemporaryFolder folder = new TemporaryFolder(invocation.env());
-                Backup backup = DataDirectory.openBackup(source(folder), invocation);
+                Backup backup =
+                        DataDirectory.openBackup(
+                                source(folder), Backup.Damage.REFUSE_WITHOUT_FLAG, invocation);
                 Steps steps = new Steps(invocation)) {
             steps.begin("Writing " + file);
             long revision = backup.store().position().revision();

@@ -45,7 +45,8 @@ public final class SavedCluster implements AutoCloseable {
      * @throws UserException if it has no Kubernetes cluster
      */
     public static SavedCluster open(Path source, Invocation invocation) {
-        Backup backup = DataDirectory.openBackup(source, invocation);
+        Backup backup =
+                DataDirectory.openBackup(source, Backup.Damage.REFUSE_WITHOUT_FLAG, invocation);
         try {
             return new SavedCluster(source, backup, invocation);
         } catch (IOException e) {

@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.snapshot;
 
+import io.jarnetes.inspect.backup.BackupFile;
 import io.jarnetes.launcher.UpOptions;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -18,7 +19,7 @@ import java.util.Properties;
 public record Settings(
         Instant saved, long revision, int members, int nodes, boolean workers, String identity) {
 
-    static final String ENTRY = "cluster.properties";
+    static final String ENTRY = BackupFile.SETTINGS;
 
     private static final int LIMIT_BYTES = 64 << 10;
 

@@ -2,6 +2,7 @@ package io.jarnetes.inspect.backup;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.etcd.ctl.reader.SnapshotReader;
+import io.jarnetes.etcd.ctl.reader.StoreReader;
 import io.jarnetes.etcd.server.apply.LogReplay;
 import io.jarnetes.etcd.storage.backend.Backend;
 import io.jarnetes.etcd.storage.backend.BackendOptions;
@@ -11,106 +12,176 @@ import io.jarnetes.etcd.storage.lease.Lessor;
 import io.jarnetes.etcd.storage.mvcc.Mvcc;
 import io.jarnetes.inspect.InspectException;
 import io.jarnetes.inspect.TemporaryFolder;
+import io.jarnetes.inspect.backup.Contents.Found;
+import io.jarnetes.inspect.salvage.SalvagedStore;
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of a snapshot (also packed as gzip or zip), of a member's db file, of a stopped member's
- * data directory, or of a stopped cluster of {@code up}.
+ * The keys of a snapshot, of a member's db file, of a stopped member's data directory, or of a
+ * stopped cluster of {@code up}. Each may lie in a folder or an archive, or come through a pipe.
  */
 public final class Backup implements AutoCloseable {
-    private final Path source;
-    private final TemporaryFolder folder;
-    private final BackupFile file;
-    private final @Nullable LogReplay log;
-    private final SnapshotReader store;
-    private final @Nullable Path encryption;
+    /** The source that stands for standard input. */
+    public static final String STANDARD_INPUT = "-";
 
-    private Backup(
-            Path source,
-            TemporaryFolder folder,
-            BackupFile file,
-            @Nullable LogReplay log,
-            SnapshotReader store,
-            @Nullable Path encryption) {
-        this.source = source;
-        this.folder = folder;
-        this.file = file;
-        this.log = log;
-        this.store = store;
-        this.encryption = encryption;
+    /** What to do about a damaged source. */
+    public enum Damage {
+        /** Fails, and names the command's flag {@code --salvage}. */
+        REFUSE,
+        /** Fails, and names a command that has this flag. */
+        REFUSE_WITHOUT_FLAG,
+        /** Reads what is intact. */
+        SALVAGE
     }
 
     /**
-     * Shows its progress on standard error, and gives up at Ctrl-C.
+     * @param member null if the store was salvaged
+     */
+    private record Opened(StoreReader store, @Nullable StoppedMember member) {}
+
+    private final Path source;
+    private final TemporaryFolder folder;
+    private final Contents contents;
+    private final Found found;
+    private final Opened opened;
+    private final @Nullable Path keys;
+
+    private Backup(
+            Path source,
+            @Nullable Path keys,
+            boolean salvage,
+            TemporaryFolder folder,
+            Invocation invocation) {
+        this.source = source;
+        this.folder = folder;
+        this.keys = keys;
+        String name =
+                source.toString().equals(STANDARD_INPUT) ? "standard input" : source.toString();
+        contents = new Contents(name);
+        try (Steps steps = new Steps(invocation)) {
+            steps.begin("Reading " + name);
+            Unpacker unpacker =
+                    new Unpacker(contents, folder, steps, salvage, Unpacker.LIMIT_BYTES);
+            new Finder(contents, unpacker).search(source, name, invocation.stop());
+            List<Found> chosen = contents.chosen();
+            found = chosen.getFirst();
+            if (Files.isDirectory(source) && found.root().startsWith(name + "/")) {
+                invocation.err().println("Reading " + found.root());
+            }
+            opened =
+                    salvage
+                            ? salvage(chosen, contents, steps, invocation.err())
+                            : newest(chosen, contents, steps, invocation.err());
+        }
+    }
+
+    /** For a command that has no {@code --salvage}. */
+    public static Backup open(Path source, @Nullable Path keys, Invocation invocation) {
+        return open(source, keys, Damage.REFUSE_WITHOUT_FLAG, invocation);
+    }
+
+    /**
+     * Shows its progress and warnings on standard error, and gives up at Ctrl-C.
      *
      * @param keys the encryption configuration that belongs to a directory, if it is known
      * @throws InspectException if the source is missing, cut, damaged, in use or of another kind
      */
-    public static Backup open(Path source, @Nullable Path keys, Invocation invocation) {
+    public static Backup open(
+            Path source, @Nullable Path keys, Damage damage, Invocation invocation) {
         TemporaryFolder folder = new TemporaryFolder(invocation.env());
-        try (Steps steps = new Steps(invocation)) {
-            steps.begin("Reading " + source);
-            return Files.isDirectory(source)
-                    ? directory(source, keys, folder, steps)
-                    : file(source, folder, steps);
+        try {
+            return new Backup(source, keys, damage == Damage.SALVAGE, folder, invocation);
+        } catch (DamageException e) {
+            folder.close();
+            String advice =
+                    switch (damage) {
+                        case REFUSE -> "; --salvage reads what is intact";
+                        case REFUSE_WITHOUT_FLAG ->
+                                "; `jarnetes open BACKUP --salvage` shows what is intact";
+                        case SALVAGE -> "";
+                    };
+            throw new InspectException(e.getMessage() + advice);
         } catch (RuntimeException | Error e) {
             folder.close();
             throw e;
         }
     }
 
-    private static Backup file(Path source, TemporaryFolder folder, Steps steps) {
-        BackupFile file = unpacked(source, folder, steps);
-        Path encryption = file.entry(BackupFile.ENCRYPTION);
-        steps.begin("Reading " + source);
-        // Both read the whole file, so they run side by side.
-        CompletableFuture<SnapshotReader> store =
-                CompletableFuture.supplyAsync(
-                        () -> index(file, (_, _, _) -> {}),
-                        task -> Thread.ofPlatform().daemon().start(task));
-        try {
-            file.checkHash();
-            steps.begin("Reading the keys of " + source);
-            return new Backup(source, folder, file, null, store.join(), encryption);
-        } catch (CompletionException e) {
-            throw file.explain(Objects.requireNonNull(e.getCause()));
-        } catch (InspectException e) {
-            store.thenAccept(SnapshotReader::close).exceptionally(_ -> null).join();
-            throw e;
+    /**
+     * Whether a source is a pipe, or something else that only this process can read, and only once.
+     */
+    public static boolean isStream(Path source) {
+        return source.toString().matches(STANDARD_INPUT + "|/dev/stdin|/dev/fd/\\d+")
+                || Files.exists(source)
+                        && !Files.isRegularFile(source)
+                        && !Files.isDirectory(source);
+    }
+
+    /** Opens a source that {@link #isStream}. */
+    public static void readStream(Path source, Consumer<InputStream> reader) throws IOException {
+        if (source.toString().equals(STANDARD_INPUT)) {
+            reader.accept(System.in);
+            return;
+        }
+        try (InputStream in = new FileInputStream(source.toFile())) {
+            reader.accept(in);
         }
     }
 
-    private static Backup directory(
-            Path source, @Nullable Path keys, TemporaryFolder folder, Steps steps) {
-        StoppedMember member = StoppedMember.newest(source, db -> unpacked(db, folder, steps));
-        return new Backup(
-                source,
-                folder,
-                member.file(),
-                member.log(),
-                index(member.file(), member.log()::applyTo),
-                keys);
-    }
-
-    private static BackupFile unpacked(Path source, TemporaryFolder folder, Steps steps) {
-        BackupFile file = new BackupFile(source, folder, steps, Unpacker.LIMIT_BYTES);
-        file.unpack();
-        return file;
-    }
-
-    private static SnapshotReader index(BackupFile file, SnapshotReader.Replay replay) {
-        try {
-            return SnapshotReader.open(file.database(), replay);
-        } catch (RuntimeException e) {
-            throw file.explain(e);
+    /** Of the members that can be read, opens the one that knows most. */
+    private static Opened newest(
+            List<Found> chosen, Contents contents, Steps steps, PrintStream err) {
+        List<DamageException> faults = new ArrayList<>();
+        List<StoppedMember> members = new ArrayList<>();
+        for (Found each : chosen) {
+            try {
+                members.add(StoppedMember.read(each, contents, steps));
+            } catch (DamageException e) {
+                faults.add(e);
+            }
         }
+        members.sort(Comparator.comparingLong(member -> -member.log().lastIndex()));
+        for (StoppedMember member : members) {
+            try {
+                SnapshotReader store = member.index(steps);
+                faults.forEach(fault ->
+                        err.printf(
+                                "Warning: reading %s, because %s%n",
+                                member.file().name(), fault.getMessage()));
+                return new Opened(store, member);
+            } catch (DamageException e) {
+                faults.add(e);
+            }
+        }
+        throw faults.getFirst();
+    }
+
+    private static Opened salvage(
+            List<Found> chosen, Contents contents, Steps steps, PrintStream err) {
+        chosen.stream()
+                .flatMap(each -> contents.failure(each).stream())
+                .distinct()
+                .forEach(failure -> err.println("Warning: " + failure.getMessage()));
+        List<SalvagedStore.Member> members = new ArrayList<>();
+        for (Found each : chosen) {
+            Path database = each.database();
+            boolean wrong =
+                    database != null && new BackupFile(each.name(), database, steps).hasWrongHash();
+            members.add(new SalvagedStore.Member(database, each.wal(), wrong));
+        }
+        return new Opened(SalvagedStore.open(members, steps), null);
     }
 
     public Path source() {
@@ -118,25 +189,36 @@ public final class Backup implements AutoCloseable {
     }
 
     /** Closed with this backup. */
-    public SnapshotReader store() {
-        return store;
+    public StoreReader store() {
+        return opened.store();
+    }
+
+    /** The same as {@link #store} if it was salvaged, and otherwise null. */
+    public @Nullable SalvagedStore salvaged() {
+        return store() instanceof SalvagedStore salvaged ? salvaged : null;
     }
 
     /** The API server's encryption configuration, if the backup has it. */
     public @Nullable Path encryption() {
-        return encryption;
+        Path saved = entry(BackupFile.ENCRYPTION);
+        Path own =
+                saved == null ? contents.extras.get(found.root() + BackupFile.KEYS_OF_UP) : saved;
+        return own == null ? keys : own;
     }
 
-    /** See {@link BackupFile#entry}. */
+    /** A further file that {@code snapshot save} has written; null if there is none. */
     public @Nullable Path entry(String name) {
-        return file.entry(name);
+        return contents.beside(found, name);
     }
 
     /**
      * A db file with all that {@link #store} has, which lasts until this is closed. Call it once.
      */
     public Path database() {
-        if (log == null || log.entries().isEmpty()) {
+        StoppedMember member = Objects.requireNonNull(opened.member(), "salvage gives no db file");
+        BackupFile file = member.file();
+        LogReplay log = member.log();
+        if (log.entries().isEmpty()) {
             return file.database();
         }
         Path copy = folder.newFile("replayed.db");
@@ -157,7 +239,7 @@ public final class Backup implements AutoCloseable {
     @Override
     public void close() {
         try (folder) {
-            store.close();
+            store().close();
         }
     }
 }

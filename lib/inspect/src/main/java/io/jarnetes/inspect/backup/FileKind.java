@@ -2,48 +2,93 @@ package io.jarnetes.inspect.backup;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import org.jspecify.annotations.Nullable;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Set;
+import java.util.regex.Pattern;
 
 /** What a file is, by its first bytes. */
 enum FileKind {
-    BBOLT(16, "\u00ed\u00da\u000c\u00ed", null),
-    GZIP(0, "\u001f\u008b", "is packed twice; unpack it once"),
-    ZIP(0, "PK", "is packed twice; unpack it once"),
+    BBOLT(".{16}\\xed\\xda\\x0c\\xed", ""),
+    TAR(".{257}ustar[\\x00 ][0 ]", ""),
+    GZIP("\\x1f\\x8b\\x08", ""),
+    ZIP("PK(\\x03\\x04|\\x05\\x06)", ""),
+    WAL(".\\x00{6}.\\x08\\x04\\x10", ""),
+    ZSTD(
+            "\\x28\\xb5\\x2f\\xfd|[\\x50-\\x5f]\\x2a\\x4d\\x18",
+            "packed with zstd",
+            "zstd -d FILE -o unpacked"),
+    XZ("\\xfd7zXZ", "packed with xz", "xz -dc FILE > unpacked"),
+    BZIP2("BZh\\d", "packed with bzip2", "bzip2 -dc FILE > unpacked"),
+    LZ4("\\x04\\x22\\x4d\\x18", "packed with lz4", "lz4 -d FILE unpacked"),
+    SEVEN_ZIP("7z\\xbc\\xaf", "packed with 7-Zip", "7z x FILE"),
+    AGE("age-encryption|-----BEGIN AGE ", "encrypted with age", "age -d -i KEY -o decrypted FILE"),
+    GPG(
+            "-----BEGIN PGP MESSAGE|(\\x84.|\\x85..|\\xc1..?)[\\x03\\x06]|[\\x8c\\xc3].[\\x04-\\x06]",
+            "encrypted with GnuPG",
+            "gpg -o decrypted -d FILE"),
+    OPENSSL("Salted__", "encrypted with OpenSSL", "openssl enc -d OPTIONS -in FILE -out decrypted"),
     SQLITE(
-            0,
             "SQLite format 3",
             "is an SQLite database, as k3s keeps without etcd, and not a backup of etcd"),
-    TAR(257, "ustar", "is a tar archive; unpack it, and name the snapshot or data directory in it"),
-    EMPTY(0, "", "is empty"),
-    FOREIGN(0, "", "is not a backup of etcd: it is neither a snapshot nor a member's db file");
+    RAFT_SNAPSHOT(
+            "\\x08[\\x80-\\xff]{0,4}.\\x12[\\x80-\\xff]{0,4}.[\\x0a\\x12]",
+            "is a .snap file, which has etcd's members but no Kubernetes objects; name the file db beside it, or the data directory"),
+    EMPTY("\\z", "is empty"),
+    TEXT(
+            "[^\\x00]*+\\z",
+            "is not a backup of etcd: it is neither a snapshot nor a member's db file"),
+    UNKNOWN("", "is not a backup of etcd, or its beginning is damaged");
 
-    /** Reaches the second meta page, which bbolt uses if the first is torn. */
-    static final int HEAD_BYTES = 8192;
+    /** Reaches the second page, whatever the size of pages. */
+    static final int HEAD_BYTES = 65 << 10;
 
-    private static final int PAGE_BYTES = 4096;
+    private static final int SMALLEST_PAGE_BYTES = 4096;
+    private static final int PAGE_HEADER_BYTES = 16;
 
-    private final int offset;
-    private final String magic;
+    /** The flags of branch, leaf, meta and freelist pages. */
+    private static final Set<Integer> PAGE_FLAGS = Set.of(1, 2, 4, 16);
 
-    /** Why this isn't a database; null if it is one. */
-    final @Nullable String refusal;
+    private final String start;
 
-    FileKind(int offset, String magic, @Nullable String refusal) {
-        this.offset = offset;
-        this.magic = magic;
+    /** Why such a file can't be read; empty if it can. */
+    final String refusal;
+
+    FileKind(String start, String refusal) {
+        this.start = start;
         this.refusal = refusal;
+    }
+
+    FileKind(String start, String format, String command) {
+        this(start, "is " + format + "; run `" + command + "` on it, and name the result");
     }
 
     static FileKind of(byte[] head) {
         String text = new String(head, ISO_8859_1);
         for (FileKind kind : values()) {
-            if (!kind.magic.isEmpty() && text.startsWith(kind.magic, kind.offset)) {
-                return kind;
+            if (Pattern.compile(kind.start, Pattern.DOTALL).matcher(text).lookingAt()) {
+                return !kind.refusal.isEmpty() && hasPages(head) ? BBOLT : kind;
             }
         }
-        if (text.startsWith(BBOLT.magic, PAGE_BYTES + BBOLT.offset)) {
-            return BBOLT;
+        return UNKNOWN;
+    }
+
+    /** Whether the refusal says more than that the file is something else. */
+    boolean isKnown() {
+        return this != EMPTY && this != TEXT && this != UNKNOWN;
+    }
+
+    /** Recognises a database with a damaged beginning: each page begins with its own number. */
+    private static boolean hasPages(byte[] head) {
+        ByteBuffer bytes = ByteBuffer.wrap(head).order(ByteOrder.LITTLE_ENDIAN);
+        for (int size = SMALLEST_PAGE_BYTES; size < head.length; size *= 2) {
+            for (int at = size; at + PAGE_HEADER_BYTES <= head.length; at += size) {
+                if (bytes.getLong(at) == at / size
+                        && PAGE_FLAGS.contains((int) bytes.getShort(at + Long.BYTES))) {
+                    return true;
+                }
+            }
         }
-        return text.isEmpty() ? EMPTY : FOREIGN;
+        return false;
     }
 }

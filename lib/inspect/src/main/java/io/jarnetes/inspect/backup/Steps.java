@@ -3,10 +3,11 @@ package io.jarnetes.inspect.backup;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.output.Terminal;
 import io.jarnetes.inspect.InspectException;
+import io.jarnetes.inspect.salvage.Progress;
 import java.time.Duration;
 
 /** Reports the progress of work on standard error, once it takes long enough for anyone to wait. */
-public final class Steps implements AutoCloseable {
+public final class Steps implements Progress, AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(2);
     private static final long LARGE_BYTES = 4 << 20;
 
@@ -48,6 +49,7 @@ public final class Steps implements AutoCloseable {
      * @param what such as "Unpacking backup.gz"
      * @throws InspectException after Ctrl-C
      */
+    @Override
     public void begin(String what) {
         requireWanted();
         percent = -1;
@@ -57,12 +59,13 @@ public final class Steps implements AutoCloseable {
     /**
      * @throws InspectException after Ctrl-C
      */
+    @Override
     public void reached(long done, long total) {
         requireWanted();
         percent = Math.min(100, 100 * done / Math.max(1, total));
     }
 
-    private void requireWanted() {
+    void requireWanted() {
         if (invocation.stop().isDone()) {
             throw new InspectException("interrupted");
         }

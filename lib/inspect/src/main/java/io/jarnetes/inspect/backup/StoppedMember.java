@@ -1,73 +1,84 @@
 package io.jarnetes.inspect.backup;
 
-import io.jarnetes.base.output.Sentence;
 import io.jarnetes.etcd.ctl.reader.SnapshotReader;
 import io.jarnetes.etcd.server.apply.LogReplay;
 import io.jarnetes.etcd.storage.backend.Backend;
 import io.jarnetes.etcd.storage.disk.CorruptFileException;
 import io.jarnetes.etcd.storage.disk.DiskException;
 import io.jarnetes.inspect.InspectException;
-import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
-import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
-/** A member's database, and the committed entries of its WAL that the database lacks. */
+/** A database, and the committed entries of its WAL that it lacks. A snapshot has none. */
 record StoppedMember(BackupFile file, LogReplay log) {
 
-    /**
-     * The member in a data directory. Of the members of {@code up}, it is the one that knows most.
-     *
-     * @param opener checks a db file
-     */
-    static StoppedMember newest(Path dir, Function<Path, BackupFile> opener) {
-        return members(dir).stream()
-                .map(member -> read(member, opener.apply(database(member))))
-                .max(Comparator.comparingLong(member -> member.log().lastIndex()))
-                .orElseThrow(() ->
-                        new InspectException(
-                                dir
-                                        + " is not a data directory of etcd: it has no member/snap/db"));
-    }
-
-    /** The folders that have {@code snap} and {@code wal}. */
-    private static List<Path> members(Path dir) {
-        try (Stream<Path> children = Files.list(dir)) {
-            Stream<Path> ofUp =
-                    children.filter(child -> child.getFileName().toString().matches("etcd-\\d+"))
-                            .sorted()
-                            .map(child -> child.resolve("member"));
-            // A folder that we may not enter is kept, so that the error names the permission.
-            return Stream.concat(Stream.of(dir, dir.resolve("member")), ofUp)
-                    .filter(member ->
-                            Files.isDirectory(member) && !Files.notExists(database(member)))
-                    .toList();
-        } catch (IOException e) {
-            throw new InspectException(Sentence.of(e), e);
+    static StoppedMember read(Contents.Found found, Contents contents, Steps steps) {
+        contents.failure(found)
+                .ifPresent(failure -> {
+                    throw failure;
+                });
+        if (found.database() == null) {
+            throw new DamageException(
+                    found.name() + " has only etcd's WAL, without the database member/snap/db");
+        }
+        String name = found.name() + (contents.snapshots.contains(found) ? "" : "/snap/db");
+        BackupFile file = new BackupFile(name, found.database(), steps);
+        try (Backend database = file.open()) {
+            Path wal = found.wal();
+            return new StoppedMember(
+                    file, wal == null ? new LogReplay(List.of(), 0) : log(found, wal, database));
+        } catch (RuntimeException e) {
+            throw file.explain(e);
         }
     }
 
-    private static Path database(Path member) {
-        return member.resolve("snap").resolve("db");
+    private static LogReplay log(Contents.Found found, Path wal, Backend database) {
+        try {
+            return LogReplay.read(wal, database);
+        } catch (DiskException e) {
+            // The members are read from the database, which may be what is damaged.
+            if (!String.valueOf(e.getMessage()).contains(wal.toString())) {
+                throw e;
+            }
+            String why =
+                    e instanceof CorruptFileException corrupt
+                            ? "it is damaged: " + corrupt.found()
+                            : e.getMessage();
+            String text =
+                    "the WAL in %s/wal can't be read (%s); %s %s/snap/db to open the database without its last entries"
+                            .formatted(
+                                    found.name(),
+                                    why,
+                                    found.packed() ? "unpack" : "name",
+                                    found.name());
+            throw e.getCause() instanceof AccessDeniedException
+                    ? new InspectException(text, e)
+                    : new DamageException(text);
+        }
     }
 
-    private static StoppedMember read(Path member, BackupFile file) {
-        Path wal = member.resolve("wal");
-        try (Backend database = SnapshotReader.database(file.database())) {
-            return new StoppedMember(file, LogReplay.read(wal, database));
-        } catch (DiskException e) {
-            throw new InspectException(
-                    "the WAL in %s can't be read (%s); name %s to open the database without its last entries"
-                            .formatted(
-                                    wal,
-                                    e instanceof CorruptFileException corrupt
-                                            ? "it is damaged: " + corrupt.found()
-                                            : e.getMessage(),
-                                    file.database()),
-                    e);
+    /** Reads the keys and checks the checksum side by side, because both read the whole file. */
+    SnapshotReader index(Steps steps) {
+        CompletableFuture<SnapshotReader> store =
+                CompletableFuture.supplyAsync(
+                        () -> SnapshotReader.open(file.database(), log::applyTo),
+                        task -> Thread.ofPlatform().daemon().start(task));
+        try {
+            if (file.hasWrongHash()) {
+                throw DamageException.damaged(
+                        file.name(), "its contents don't match the SHA-256 checksum at its end");
+            }
+            steps.begin("Reading the keys of " + file.name());
+            return store.join();
+        } catch (CompletionException e) {
+            throw file.explain(Objects.requireNonNull(e.getCause()));
+        } catch (InspectException | DamageException e) {
+            store.thenAccept(SnapshotReader::close).exceptionally(_ -> null).join();
+            throw e;
         }
     }
 }

@@ -1,8 +1,7 @@
 /**
  * Opens etcd's backups in all the forms in which people have them, and never changes one. {@link
- * io.jarnetes.inspect.backup.Backup} gives the keys, and {@link
- * io.jarnetes.inspect.backup.BackupFile} only the unpacked and checked file. Bad input is an {@code
- * InspectException} of one sentence.
+ * io.jarnetes.inspect.backup.Backup} gives the keys. Bad input is an {@code InspectException} of
+ * one sentence.
  */
 @NullMarked
 package io.jarnetes.inspect.backup;

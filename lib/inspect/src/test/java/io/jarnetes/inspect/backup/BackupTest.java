@@ -258,10 +258,10 @@ class BackupTest {
         assertRefused(file(zip(Map.of("state.db", sqlite))), "SQLite");
         assertRefused(file(gzip(new byte[1 << 20])), "is not a backup of etcd");
         assertRefused(
-                file(gzip(ByteBuffer.allocate(512).put(257, "ustar".getBytes(UTF_8)).array())),
+                file(gzip(ByteBuffer.allocate(512).put(257, "ustar  ".getBytes(UTF_8)).array())),
                 "tar archive");
-        assertRefused(file(zip(Map.of("a", snapshot, "b", snapshot))), "holds 2 databases");
-        assertRefused(dir, "is not a data directory");
+        assertRefused(file(zip(Map.of("a", snapshot, "b", snapshot))), "holds 2 backups");
+        assertRefused(temporary, "holds neither a snapshot");
         assertRefused(dir.resolve("nothing"), "no such file");
     }
 
@@ -278,7 +278,8 @@ class BackupTest {
         for (byte[] packed : List.of(gzip(large), zip(Map.of("a", large)))) {
             try (TemporaryFolder folder = new TemporaryFolder(invocation.env());
                     Steps steps = new Steps(invocation)) {
-                assertThatThrownBy(new BackupFile(file(packed), folder, steps, 1 << 20)::unpack)
+                Unpacker unpacker = new Unpacker(new Contents("a"), folder, steps, false, 1 << 20);
+                assertThatThrownBy(() -> unpacker.file("a", file(packed), true))
                         .hasMessageContaining("more than the limit of 1 MiB");
             }
         }

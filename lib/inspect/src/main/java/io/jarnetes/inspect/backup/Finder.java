@@ -1,0 +1,87 @@
+package io.jarnetes.inspect.backup;
+
+import io.jarnetes.base.output.Sentence;
+import io.jarnetes.inspect.InspectException;
+import io.jarnetes.os.Folders;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
+
+/** Looks for snapshots and members in a file, a folder or a pipe. */
+record Finder(Contents contents, Unpacker unpacker) {
+
+    void search(Path source, String name, CompletableFuture<Void> stop) {
+        try {
+            if (Backup.isStream(source)) {
+                stream(source, name, stop);
+            } else if (Files.isDirectory(source)) {
+                folder(source, name);
+            } else {
+                unpacker.file(name, source, true);
+            }
+        } catch (IOException e) {
+            throw new InspectException(Sentence.of(e), e);
+        }
+    }
+
+    /** Nothing interrupts the read of a silent pipe, so Ctrl-C leaves its thread behind. */
+    private void stream(Path source, String name, CompletableFuture<Void> stop) {
+        CompletableFuture<Void> read =
+                CompletableFuture.runAsync(
+                        () -> {
+                            try {
+                                Backup.readStream(source, in -> unpacker.stream(name, in));
+                            } catch (IOException e) {
+                                throw new InspectException(Sentence.of(e), e);
+                            }
+                        },
+                        task -> Thread.ofPlatform().daemon().start(task));
+        try {
+            CompletableFuture.anyOf(read, stop).join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+        if (stop.isDone()) {
+            throw new InspectException("interrupted");
+        }
+    }
+
+    private void folder(Path dir, String name) throws IOException {
+        List<Path> children;
+        try (Stream<Path> all = Folders.list(dir)) {
+            children = all.sorted().toList();
+        }
+        member(dir, name);
+        member(dir.resolve("member"), name + "/member");
+        for (Path child : children) {
+            member(child.resolve("member"), Unpacker.inside(name, child.getFileName() + "/member"));
+        }
+        if (contents.members.values().stream()
+                .anyMatch(member -> !member.root().startsWith(name + "/"))) {
+            return;
+        }
+        for (Path child : children) {
+            String inner = Unpacker.inside(name, String.valueOf(child.getFileName()));
+            if (Unpacker.SEGMENT.matcher(inner).matches()) {
+                contents.members.put(name, new Contents.Found(name, null, dir, false));
+            } else if (Files.isRegularFile(child) && Files.size(child) > 0) {
+                unpacker.file(inner, child, false);
+            }
+        }
+    }
+
+    /** A folder that we may not enter counts too, so that the error names the permission. */
+    private void member(Path dir, String name) {
+        Path database = dir.resolve("snap").resolve("db");
+        Path wal = dir.resolve("wal");
+        boolean lost = Files.notExists(database) || Files.isRegularFile(dir.resolve("snap"));
+        if (Files.isDirectory(dir) && (!lost || Files.isDirectory(wal))) {
+            contents.members.put(
+                    name, new Contents.Found(name, lost ? null : database, wal, false));
+        }
+    }
+}
