@@ -54,16 +54,13 @@ install() {
     manifest crd | sed 's/storage: true/storage: no/; s/storage: false/storage: true/' | k apply -f -
     await --for=condition=Established "crd/$tasks"
     manifest tasks | k apply --server-side -f -
+    k patch "$tasks/first" --subresource=status --type=merge -p '{"status": {"phase": "Done"}}'
+    own "$tasks/first" "$tasks/second"
+    manifest crd | k apply -f -
+    return
   fi
   deploy 1
-  case $JOB in
-    volume*) ;;
-    crd)
-      k patch "$tasks/first" --subresource=status --type=merge -p '{"status": {"phase": "Done"}}'
-      own "$tasks/first" "$tasks/second"
-      ;;
-    *) k scale deployment/web --replicas=2 ;;
-  esac
+  [[ $JOB = volume* ]] || k scale deployment/web --replicas=2
   [ "$JOB" != server ] || own configmap/prices deployment/web service/web
 }
 
@@ -72,6 +69,10 @@ accident() {
   local before
   before=$(etcdctl --dial-timeout=4m --command-timeout=4m get any -w json | jq .header.revision)
   case $JOB in
+    pipe)
+      manifest app | k delete -f - >&2
+      echo "export -n $SPACE --deleted-since=$before"
+      ;;
     helm-uninstall)
       helm uninstall app >&2
       k delete pod/bare --ignore-not-found >&2
@@ -87,7 +88,7 @@ accident() {
       ;;
   esac
   case $JOB in
-    volume) await --for=jsonpath=.status.phase=Released "pv/$SPACE-0" >&2 ;;
+    volume | volume-pipe) await --for=jsonpath=.status.phase=Released "pv/$SPACE-0" >&2 ;;
     volume-deleted) kubectl delete "pv/$SPACE-0" >&2 ;;
   esac
 }

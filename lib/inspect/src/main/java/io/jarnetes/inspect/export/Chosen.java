@@ -81,7 +81,7 @@ final class Chosen {
                     ? "lost, but of a type that controllers usually create"
                     : null;
         }
-        if (Generated.byController(item, object, lookup)) {
+        if (Generated.byController(item, object, lookup) && !isAwaitedByPod(item)) {
             return GENERATED;
         }
         if (request.deletedSince() > 0 && item.is(Item.VOLUMES) && Volumes.isErased(object)) {
@@ -90,6 +90,18 @@ final class Chosen {
         return Generated.byOperator(item, object) && !request.owned()
                 ? "left out without --owned, because an operator owns them"
                 : null;
+    }
+
+    /** Pods are refused until a controller creates this account. Their keys are offered first. */
+    private boolean isAwaitedByPod(Item item) {
+        return request.folder()
+                && item.isDefaultAccount()
+                && items.values().stream()
+                        .anyMatch(pod ->
+                                pod.is("pods")
+                                        && pod.place()
+                                                .namespace()
+                                                .equals(item.place().namespace()));
     }
 
     /** Takes an object that the user has named. */

@@ -5,6 +5,7 @@ import io.jarnetes.inspect.InspectException;
 import io.jarnetes.inspect.backup.Revisions;
 import io.jarnetes.inspect.registry.Registry;
 import io.jarnetes.inspect.salvage.Provenance;
+import io.jarnetes.inspect.salvage.SalvageHint;
 import io.jarnetes.inspect.values.KeyText;
 import io.jarnetes.inspect.values.RegistryNames;
 import java.util.Comparator;
@@ -111,8 +112,12 @@ final class Selection {
         }
         if (registry.lastIntact(key, last.revision()) == 0) {
             throw new InspectException(
-                    "the deletion of %s began before revision %d, where the history begins; use an earlier backup, --salvage with a copy of etcd's data directory, or --rev %d for what was left then"
-                            .formatted(KeyText.of(key), oldest, oldest));
+                    "the deletion of %s began before revision %d, where the history begins; use an earlier backup, or --rev %d for what was left then%s"
+                            .formatted(
+                                    KeyText.of(key),
+                                    oldest,
+                                    oldest,
+                                    SalvageHint.forCompacted(registry.store())));
         }
         Item intact = lookup.intact(last);
         if (intact.revision() == registry.newest()) {
@@ -262,10 +267,9 @@ final class Selection {
      */
     private void salvageContent(Item container, Predicate<Item> scope, Consumer<Item> taker) {
         Pair pair = lookup.pair(container);
-        boolean intact = pair != null && !Registry.isTerminating(lookup.object(container));
         long intactUntil = 0;
         boolean exact = false;
-        if (pair != null && intact) {
+        if (pair != null && !Registry.isTerminating(lookup.object(container))) {
             exact =
                     !Provenance.of(registry.store(), pair).mayBeOutdated()
                             && !isInferred(container);

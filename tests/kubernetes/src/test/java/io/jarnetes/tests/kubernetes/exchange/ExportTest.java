@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -76,6 +77,7 @@ class ExportTest {
                         "helm-4",
                         "helm-uninstall",
                         "volume",
+                        "volume-pipe",
                         "volume-deleted",
                         "crd"));
     }
@@ -92,8 +94,12 @@ class ExportTest {
                         .orElseThrow();
         cluster.etcdctl("snapshot save " + dir.resolve("backup.db"));
         Path output = dir.resolve(job + ".out");
-        boolean pipe = job.equals("pipe");
-        registry(output, wanted + (pipe ? "" : " --output-dir=" + dir.resolve(job)));
+        boolean pipe = job.endsWith("pipe");
+        String notes = registry(output, wanted + (pipe ? "" : " --output-dir=" + dir.resolve(job)));
+        Pattern.compile("free it with `(.*)`")
+                .matcher(notes)
+                .results()
+                .forEach(advice -> step(job, "hit", advice.group(1)));
         for (int run = 0; run < 2; run++) {
             step(job, "hit", pipe ? Export.APPLY + " -f - < " + output : "sh -e " + output);
             assertTwins(job);
@@ -110,7 +116,7 @@ class ExportTest {
     }
 
     private void assertTwins(String job) throws Exception {
-        String state = "state -o json --show-managed-fields=" + !job.equals("pipe");
+        String state = "state -o json --show-managed-fields=" + !job.endsWith("pipe");
         Eventually.until(
                 "the same objects in both namespaces",
                 () -> {
