@@ -1,25 +1,254 @@
 package io.jarnetes.inspect.salvage;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.jarnetes.etcd.ctl.reader.KeyChange;
 import io.jarnetes.etcd.ctl.reader.Pair;
+import io.jarnetes.etcd.ctl.reader.ReadException;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
-import io.jarnetes.inspect.InspectException;
+import io.jarnetes.etcd.ctl.reader.WholeRevisions;
+import io.jarnetes.etcd.storage.mvcc.kv.MvccException;
+import io.jarnetes.inspect.salvage.Rows.Mark;
+import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The history that is left in the files of one cluster's members. */
-public abstract class SalvagedStore implements StoreReader {
+/**
+ * The history that is left in the files of one cluster's members. It has holes instead of a
+ * compaction: each revision can be read, and shows the newest writes up to it that were found.
+ *
+ * <p>A value whose create revision is 0 is from the WAL, which told neither that nor its version.
+ */
+public final class SalvagedStore implements StoreReader {
+    /**
+     * A member's files, which may be missing or damaged, but must not change while they are open.
+     *
+     * @param checksumWrong false if the database has no checksum, or if that was found to be right
+     */
     public record Member(@Nullable Path database, @Nullable Path wal, boolean checksumWrong) {
         public Member(@Nullable Path database, @Nullable Path wal) {
             this(database, wal, false);
         }
     }
 
-    public static SalvagedStore open(List<Member> members, Progress progress) {
-        throw new InspectException("nothing can be salvaged");
+    private final MappedFiles files;
+    private final Salvage.Findings found;
+    private final Rows rows;
+    private final Timeline timeline;
+    private final long newest;
+    private boolean closed;
+
+    private SalvagedStore(MappedFiles files, Salvage.Findings found) {
+        this.files = files;
+        this.found = found;
+        this.rows = found.rows();
+        this.timeline = found.timeline();
+        this.newest = Math.max(found.db().revision, timeline.newestRevision());
     }
 
-    public abstract Provenance provenance(Pair pair);
+    /**
+     * @throws InspectException if nothing is found
+     */
+    public static SalvagedStore open(List<Member> members, Progress progress) {
+        MappedFiles files = new MappedFiles();
+        try {
+            Salvage salvage = new Salvage(files, progress);
+            members.forEach(salvage::read);
+            return new SalvagedStore(files, salvage.finish());
+        } catch (RuntimeException | Error e) {
+            files.close();
+            throw e;
+        }
+    }
 
-    public abstract Report report();
+    public Report report() {
+        return found.report();
+    }
+
+    /** The provenance of a pair that this store has returned, with or without its value. */
+    public Provenance provenance(Pair pair) {
+        return read(() -> {
+            List<Integer> writes = writes(pair.key(), pair.revision(), pair.revision());
+            // Several writes of a key can have the same estimate.
+            for (int row : writes.reversed()) {
+                if (writes.size() == 1 || matches(row, pair)) {
+                    return rows.provenance(row);
+                }
+            }
+            throw new IllegalArgumentException("not a write of this store: " + pair.key());
+        });
+    }
+
+    private boolean matches(int row, Pair pair) {
+        Pair own = rows.pair(row, pair.value() != null);
+        return own.deleted() == pair.deleted() && Arrays.equals(own.value(), pair.value());
+    }
+
+    /** The lock keeps the files mapped while they are read. */
+    private synchronized <T> T read(Supplier<T> work) {
+        if (closed) {
+            throw new ReadException("the file was closed");
+        }
+        return work.get();
+    }
+
+    private long resolve(long revision) {
+        if (revision > newest) {
+            throw new ReadException(MvccException.Code.FUTURE_REVISION.text());
+        }
+        return revision <= 0 ? newest : revision;
+    }
+
+    private int keyFrom(String name) {
+        return read(() -> rows.keyFrom(MemorySegment.ofArray(name.getBytes(ISO_8859_1))));
+    }
+
+    /** Returns -1 if there is no such key. */
+    private int find(String name) {
+        int key = keyFrom(name);
+        return key < rows.keyCount() && name(key).equals(name) ? key : -1;
+    }
+
+    private String name(int key) {
+        return read(() -> Slices.text(rows.name(key)));
+    }
+
+    private Pair pair(int row, boolean withValue) {
+        return read(() -> rows.pair(row, withValue));
+    }
+
+    private List<Integer> writes(String name, long from, long to) {
+        int key = find(name);
+        return key < 0 ? List.of() : timeline.writes(key, from, to);
+    }
+
+    private boolean isValue(int row) {
+        return row != Rows.NONE && !rows.is(row, Mark.DELETION);
+    }
+
+    private @Nullable Pair valueAt(int key, long revision) {
+        int row = key < 0 ? Rows.NONE : timeline.at(key, revision);
+        return isValue(row) ? pair(row, true) : null;
+    }
+
+    /** The last write of each key with this prefix. */
+    private IntStream lastWrites(String prefix, String from, long revision) {
+        long at = resolve(revision);
+        int first = keyFrom(from.compareTo(prefix) > 0 ? from : prefix);
+        int end = Ids.first(first, rows.keyCount(), key -> !name(key).startsWith(prefix));
+        return IntStream.range(first, end).map(key -> timeline.at(key, at));
+    }
+
+    @Override
+    public Position position() {
+        return new Position(0, newest, true);
+    }
+
+    @Override
+    public @Nullable Pair get(String key, long revision) {
+        return valueAt(find(key), resolve(revision));
+    }
+
+    @Override
+    public long keys(String prefix, long revision, Consumer<Pair> taker) {
+        lastWrites(prefix, "", revision).filter(this::isValue).forEach(row -> taker.accept(pair(row, false)));
+        return resolve(revision);
+    }
+
+    @Override
+    public void values(String prefix, String from, long revision, Predicate<Pair> taker) {
+        var values = lastWrites(prefix, from, revision).filter(this::isValue).iterator();
+        boolean wanted = true;
+        while (wanted && values.hasNext()) {
+            wanted = taker.test(pair(values.nextInt(), true));
+        }
+    }
+
+    /** Passes on the deletion of each key that is gone at this revision and has an older value. */
+    public void deletions(String prefix, long revision, Consumer<Pair> taker) {
+        lastWrites(prefix, "", revision)
+                .filter(row -> rows.is(row, Mark.DELETION))
+                .filter(row -> timeline.writes(rows.key(row), 1, rows.revision(row)).stream().anyMatch(this::isValue))
+                .forEach(row -> taker.accept(pair(row, false)));
+    }
+
+    @Override
+    public Changes changes(long from) {
+        return new Changes() {
+            private long next = from;
+
+            @Override
+            public List<KeyChange> next(Duration wait) {
+                List<KeyChange> changes = changesFrom(next);
+                if (changes.isEmpty()) {
+                    LockSupport.parkNanos(wait.toNanos());
+                } else {
+                    next = changes.getFirst().after().revision() + 1;
+                }
+                return changes;
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+
+    private List<KeyChange> changesFrom(long revision) {
+        WholeRevisions changes = new WholeRevisions();
+        for (int row : timeline.next(revision)) {
+            changes.add(change(row));
+        }
+        return changes.take(true);
+    }
+
+    private KeyChange change(int row) {
+        return new KeyChange(valueAt(rows.key(row), rows.revision(row) - 1), pair(row, true));
+    }
+
+    @Override
+    public void replay(long after, long last, Consumer<KeyChange> taker) {
+        int[] writes = timeline.next(after + 1);
+        while (writes.length > 0 && rows.revision(writes[0]) <= last) {
+            Arrays.stream(writes).mapToObj(this::change).forEach(taker);
+            writes = timeline.next(rows.revision(writes[0]) + 1);
+        }
+    }
+
+    /** Only this also shows the values that may be of another history. */
+    @Override
+    public void history(String key, Consumer<Pair> taker) {
+        writes(key, 1, Ranges.END).forEach(row -> taker.accept(pair(row, true)));
+    }
+
+    @Override
+    public Size size() {
+        return found.db().size;
+    }
+
+    @Override
+    public List<String> alarms() {
+        return found.alarms();
+    }
+
+    @Override
+    public LeaseTime lease(long id) {
+        Long ttl = found.leases().get(id);
+        return ttl == null ? new LeaseTime(-1L, 0) : new LeaseTime(null, ttl);
+    }
+
+    @Override
+    public synchronized void close() {
+        if (!closed) {
+            closed = true;
+            files.close();
+        }
+    }
 }

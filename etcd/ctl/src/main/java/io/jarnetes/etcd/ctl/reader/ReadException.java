@@ -17,7 +17,7 @@ public final class ReadException extends RuntimeException {
     /**
      * @param text the error, in etcd's words if it is one of etcd's
      */
-    ReadException(@Nullable String text) {
+    public ReadException(@Nullable String text) {
         super(text, null, false, false);
         if (String.valueOf(text).endsWith("has been compacted")) {
             reason = Reason.COMPACTED;

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Collects changes, and hands them on only when their revision is complete. */
-final class WholeRevisions {
+public final class WholeRevisions {
     /** One revision may delete the whole store. Beyond this, its values are left out. */
     private static final long MAX_VALUE_BYTES = 16 << 20;
 
@@ -12,7 +12,7 @@ final class WholeRevisions {
     private int complete;
     private long valueBytes;
 
-    void add(KeyChange change) {
+    public void add(KeyChange change) {
         if (changes.isEmpty()
                 || changes.getLast().after().revision() != change.after().revision()) {
             complete = changes.size();
@@ -25,7 +25,7 @@ final class WholeRevisions {
     /**
      * @param ended whether the last revision is complete too
      */
-    List<KeyChange> take(boolean ended) {
+    public List<KeyChange> take(boolean ended) {
         List<KeyChange> whole = changes.subList(0, ended ? changes.size() : complete);
         List<KeyChange> taken = List.copyOf(whole);
         whole.clear();

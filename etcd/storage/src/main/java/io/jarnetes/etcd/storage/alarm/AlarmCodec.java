@@ -7,7 +7,7 @@ import io.jarnetes.etcd.storage.alarm.AlarmStore.AlarmType;
 import io.jarnetes.etcd.storage.backend.BadPairException;
 
 /** Alarms as keys of the bucket {@code alarm}. */
-final class AlarmCodec {
+public final class AlarmCodec {
     private AlarmCodec() {}
 
     /** The key in the bucket: the bytes of etcdserverpb.AlarmMember. */
@@ -19,7 +19,7 @@ final class AlarmCodec {
                 .toByteArray();
     }
 
-    static Alarm decode(byte[] key) {
+    public static Alarm decode(byte[] key) {
         try {
             AlarmMember stored = AlarmMember.parseFrom(key);
             AlarmType[] types = AlarmType.values();

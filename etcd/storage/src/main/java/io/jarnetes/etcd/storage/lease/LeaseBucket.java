@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The bucket {@code lease}: from the id, as 8 bytes, to the {@code leasepb.Lease}. */
-final class LeaseBucket {
+public final class LeaseBucket {
     private LeaseBucket() {}
 
     static void save(Backend backend, LeaseState lease) {
@@ -41,6 +41,15 @@ final class LeaseBucket {
                     });
         }
         return leases;
+    }
+
+    /**
+     * The time to live in a value of the bucket.
+     *
+     * @throws BadPairException if it isn't a lease
+     */
+    public static long ttlSeconds(byte[] value) {
+        return parse(value, 0).ttlSeconds;
     }
 
     private static LeaseState parse(byte[] value, long minTtlSeconds) {

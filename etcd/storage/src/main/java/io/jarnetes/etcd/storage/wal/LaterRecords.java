@@ -21,8 +21,10 @@ final class LaterRecords {
     private final ByteBuffer window;
     private long windowAt;
     private long offset;
+    private long foundAt;
+    private long foundBytes;
 
-    private LaterRecords(DiskFile file, long from) {
+    LaterRecords(DiskFile file, long from) {
         this.file = file;
         this.size = file.size();
         this.window =
@@ -61,7 +63,7 @@ final class LaterRecords {
     }
 
     /** Moves past the next record and returns its type; null if there is none. */
-    private @Nullable Integer nextType() {
+    @Nullable Integer nextType() {
         for (; size - offset > Frame.HEADER_BYTES; offset += Frame.HEADER_BYTES) {
             int at = fill();
             long header = window.getLong(at);
@@ -77,11 +79,23 @@ final class LaterRecords {
             if (type >= Frame.METADATA
                     && type <= Frame.SNAPSHOT
                     && RecordReader.sizeFromFields(start) == recordBytes) {
+                foundAt = offset;
+                foundBytes = recordBytes;
                 offset += Frame.HEADER_BYTES + recordBytes + Frame.padding(recordBytes);
                 return type;
             }
         }
         return null;
+    }
+
+    /** The offset of the frame that {@link #nextType} found. */
+    long foundAt() {
+        return foundAt;
+    }
+
+    /** The size of the record in that frame. */
+    long foundBytes() {
+        return foundBytes;
     }
 
     /** Makes sure that the window has the start of a record at the offset; returns its place. */

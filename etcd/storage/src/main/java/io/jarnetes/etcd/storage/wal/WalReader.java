@@ -152,7 +152,7 @@ final class WalReader {
      * looks like an empty change; its vote is then in the place of the entry's term, and is either
      * 0 or a member's id.
      */
-    private static boolean isEmptyChange(Entry entry) {
+    static boolean isEmptyChange(Entry entry) {
         boolean leavesJoint =
                 entry.type() == EntryType.CONF_CHANGE_V2
                         && entry.term() > 0

@@ -92,23 +92,43 @@ public final class KeyValueCodec {
                 bytes, keyAt, keyLength, create, mod, version, valueAt, valueLength, lease);
     }
 
-    /** A copy of only the key, which is the first field that etcd writes. */
+    /** A copy of only the key. */
     public static byte[] decodeKey(MemorySegment bytes) {
+        MemorySegment key = key(bytes);
+        return StoredKeyValue.copy(key, 0, (int) key.byteSize());
+    }
+
+    /** Only the key, which is the first field that etcd writes. */
+    public static MemorySegment key(MemorySegment bytes) {
         Input in = new Input(bytes);
         while (in.more()) {
             int tag = (int) in.number();
             if (tag == KEY_TAG) {
                 int length = in.length();
-                int from = in.jump(length);
-                return StoredKeyValue.copy(bytes, from, length);
+                return bytes.asSlice(in.jump(length), length);
             }
             in.skip(tag);
         }
-        return KeyValue.NO_BYTES;
+        return bytes.asSlice(0, 0);
+    }
+
+    /** Whether a pair has only the bytes that etcd writes, and no unknown or repeated fields. */
+    public static boolean isExact(StoredKeyValue kv) {
+        int size = fieldSize((int) kv.key().byteSize())
+                        + numberSize(kv.createRevision())
+                        + numberSize(kv.modRevision())
+                        + numberSize(kv.version())
+                        + fieldSize((int) kv.value().byteSize())
+                        + numberSize(kv.lease());
+        return size == kv.bytes().byteSize();
     }
 
     private static int bytesSize(byte[] bytes) {
-        return bytes.length == 0 ? 0 : 1 + varintSize(bytes.length) + bytes.length;
+        return fieldSize(bytes.length);
+    }
+
+    private static int fieldSize(int length) {
+        return length == 0 ? 0 : 1 + varintSize(length) + length;
     }
 
     private static int numberSize(long number) {

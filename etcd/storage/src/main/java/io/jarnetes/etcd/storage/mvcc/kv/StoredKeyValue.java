@@ -65,6 +65,10 @@ public final class StoredKeyValue {
         return version;
     }
 
+    public long lease() {
+        return lease;
+    }
+
     /** A copy. */
     public KeyValue keyValue() {
         return with(copy(bytes, valueAt, valueLength));

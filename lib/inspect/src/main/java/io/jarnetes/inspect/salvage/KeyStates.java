@@ -1,0 +1,191 @@
+package io.jarnetes.inspect.salvage;
+
+import io.jarnetes.etcd.storage.wal.LoggedRequest.Compare;
+import io.jarnetes.etcd.storage.wal.LoggedRequest.Target;
+import io.jarnetes.inspect.salvage.Rows.Mark;
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** What is known about each key and lease at one step of a replay. */
+final class KeyStates {
+    private final ClusterLog log;
+    private final Rows rows;
+    private final Knowledge known;
+    private final BitSet absent = new BitSet();
+    private final Column current = new Column();
+
+    /** For a key in an unknown state, one more than a mod revision that it can't have. */
+    private final Column excluded = new Column();
+
+    private final Map<Long, Truth> leases = new HashMap<>();
+    private final Map<Long, List<Integer>> attached = new HashMap<>();
+
+    /** Whether no keys exist but those in the rows, and it is known which have a lease. */
+    private boolean allKeysKnown;
+
+    private boolean allLeasesKnown;
+
+    /** At first, nothing is known. */
+    KeyStates(ClusterLog log, Rows rows, Knowledge known) {
+        this.log = log;
+        this.rows = rows;
+        this.known = known;
+    }
+
+    void clearKeys() {
+        absent.set(0, rows.keyCount());
+        attached.clear();
+        allKeysKnown = true;
+    }
+
+    void setLeases(Set<Long> ids) {
+        leases.replaceAll((_, _) -> Truth.NO);
+        ids.forEach(id -> leases.put(id, Truth.YES));
+        allLeasesKnown = true;
+    }
+
+    /** Takes the state of each key for which the database can't have lost a later write. */
+    void load(Database db) {
+        if (db.whole()) {
+            clearKeys();
+        }
+        for (int row = db.firstRow; row < db.endRow; row++) {
+            if (!db.wholeFrom(rows.revision(row) + 1)) {
+                continue;
+            }
+            if (rows.is(row, Mark.DELETION)) {
+                delete(rows.key(row), Truth.YES);
+            } else {
+                put(row, Truth.yesOrMaybe(rows.doubt(row) == null));
+            }
+        }
+        if (db.settingsKnown) {
+            setLeases(db.leases.keySet());
+        }
+    }
+
+    /** The row of a key's value; {@link Rows#NONE} if the key is absent or unknown. */
+    int row(int key) {
+        return absent.get(key) ? Rows.NONE : current.getInt(key);
+    }
+
+    Truth exists(int key) {
+        return absent.get(key) ? Truth.NO : Truth.yesOrMaybe(row(key) != Rows.NONE);
+    }
+
+    boolean allKeysKnown() {
+        return allKeysKnown;
+    }
+
+    void put(int row, Truth stored) {
+        int key = rows.key(row);
+        absent.clear(key);
+        current.set(key, stored == Truth.YES ? row : Rows.NONE);
+        excluded.set(key, 0);
+        if (rows.lease(row) != 0) {
+            attached.computeIfAbsent(rows.lease(row), _ -> new ArrayList<>()).add(row);
+        }
+    }
+
+    void delete(int key, Truth deleted) {
+        if (deleted == Truth.YES) {
+            absent.set(key);
+        }
+        current.set(key, Rows.NONE);
+        excluded.set(key, 0);
+    }
+
+    void exclude(int key, long revision) {
+        excluded.set(key, revision + 1);
+    }
+
+    /** The keys that may exist in a request's range. */
+    int[] range(int key, MemorySegment end) {
+        if (end.byteSize() == 0) {
+            return absent.get(key) ? new int[0] : new int[] {key};
+        }
+        int to = Slices.text(end).equals("\0") ? rows.keyCount() : rows.keyFrom(end);
+        return IntStream.iterate(absent.nextClearBit(key), k -> k < to, k -> absent.nextClearBit(k + 1)).toArray();
+    }
+
+    Truth hasLease(long id) {
+        return id == 0 ? Truth.YES : leases.getOrDefault(id, allLeasesKnown ? Truth.NO : Truth.MAYBE);
+    }
+
+    void setLease(long id, Truth exists) {
+        leases.put(id, exists);
+        if (exists == Truth.NO) {
+            attached.remove(id);
+        }
+    }
+
+    /** The rows that were put with this lease; some have been replaced since. */
+    List<Integer> attached(long lease) {
+        return attached.getOrDefault(lease, List.of());
+    }
+
+    /** Evaluates a compare of the request at this step. */
+    Truth holds(Compare compare, int firstKey, int step) {
+        int[] keys = range(firstKey, compare.end());
+        boolean complete = allKeysKnown || compare.end().byteSize() == 0;
+        if (keys.length == 0 && complete) {
+            return compare.target() == Target.VALUE ? Truth.NO : within(compare, 0, 0);
+        }
+        Truth all = Truth.yesOrMaybe(complete);
+        for (int key : keys) {
+            if (row(key) != Rows.NONE) {
+                all = all.and(holdsFor(compare, row(key)));
+            } else {
+                boolean impossible = log.guard(step) >= 0
+                        && (log.guard(step) + 1 == excluded.get(key) || log.guard(step) > known.most(step - 1));
+                all = all.and(impossible ? Truth.NO : Truth.MAYBE);
+            }
+        }
+        return all;
+    }
+
+    private Truth holdsFor(Compare compare, int row) {
+        return switch (compare.target()) {
+            case VALUE -> Truth.of(accepts(compare, Slices.compare(rows.value(row), compare.value())));
+            case LEASE -> within(compare, rows.lease(row), rows.lease(row));
+            case VERSION -> positive(compare, rows.version(row));
+            case CREATE -> positive(compare, rows.created(row));
+            case MOD ->
+                    row < rows.pagesEnd()
+                            ? positive(compare, rows.revision(row))
+                            : within(compare, known.least(log.step(row)), known.most(log.step(row)));
+        };
+    }
+
+    /**
+     * @param number 0 if it isn't known
+     */
+    private static Truth positive(Compare compare, long number) {
+        return number == 0 ? within(compare, 1, Ranges.END) : within(compare, number, number);
+    }
+
+    private static Truth within(Compare compare, long least, long most) {
+        int first = Long.compare(least, compare.number());
+        for (int order = first; order <= Long.compare(most, compare.number()); order++) {
+            if (accepts(compare, order) != accepts(compare, first)) {
+                return Truth.MAYBE;
+            }
+        }
+        return Truth.of(accepts(compare, first));
+    }
+
+    private static boolean accepts(Compare compare, int order) {
+        return switch (compare.result()) {
+            case EQUAL -> order == 0;
+            case NOT_EQUAL -> order != 0;
+            case GREATER -> order > 0;
+            case LESS -> order < 0;
+        };
+    }
+}

@@ -1,0 +1,293 @@
+package io.jarnetes.inspect.salvage;
+
+import io.jarnetes.etcd.storage.lease.Lessor;
+import io.jarnetes.etcd.storage.wal.LoggedRequest;
+import io.jarnetes.etcd.storage.wal.LoggedRequest.Alarm;
+import io.jarnetes.etcd.storage.wal.LoggedRequest.Compare;
+import io.jarnetes.etcd.storage.wal.LoggedRequest.Delete;
+import io.jarnetes.etcd.storage.wal.LoggedRequest.Grant;
+import io.jarnetes.etcd.storage.wal.LoggedRequest.Op;
+import io.jarnetes.etcd.storage.wal.LoggedRequest.Other;
+import io.jarnetes.etcd.storage.wal.LoggedRequest.Put;
+import io.jarnetes.etcd.storage.wal.LoggedRequest.Revoke;
+import io.jarnetes.etcd.storage.wal.LoggedRequest.Txn;
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * One pass over the log, which applies each request as etcd did. Unlike etcd's applier, it can
+ * start from an unknown state: what depends on that stays {@link Truth#MAYBE}.
+ */
+final class Replay {
+    /** Takes the deletions. The fate of the puts is in the {@link Knowledge}. */
+    interface Deletions {
+        /**
+         * @param applied whether the key is gone after this step
+         * @param existed whether it was there before
+         */
+        void add(int step, int key, Truth applied, Truth existed);
+    }
+
+    /**
+     * A put or a delete in a request.
+     *
+     * @param branch the same number for all that are executed together
+     * @param chosen whether the compares lead to it
+     */
+    private record Effect(Op op, int row, int branch, Truth chosen) {}
+
+    /** The leases that may exist, with their times to live. */
+    final Map<Long, Long> leases = new HashMap<>();
+
+    /** The leases that may have been revoked, with the last step that tried it. */
+    final Map<Long, Integer> revoked = new HashMap<>();
+
+    /** The puts that kept a value which isn't known. */
+    final BitSet unknownValues = new BitSet();
+
+    final Refusals refusals;
+
+    private final ClusterLog log;
+    private final Rows rows;
+    private final Knowledge known;
+    private final Deletions deletions;
+    private final List<Effect> effects = new ArrayList<>();
+    private KeyStates keys;
+    private int step;
+    private int nextRow;
+    private int branches;
+
+    Replay(ClusterLog log, Rows rows, Knowledge known, Deletions deletions) {
+        this.log = log;
+        this.rows = rows;
+        this.known = known;
+        this.deletions = deletions;
+        this.refusals = new Refusals(known);
+        this.keys = new KeyStates(log, rows, known);
+    }
+
+    /**
+     * @param appliedStep the step after which the store was like the database; -1 for none
+     */
+    void run(boolean beginsEmpty, Database db, int appliedStep, Progress progress) {
+        forget();
+        leases.putAll(db.leases);
+        if (beginsEmpty) {
+            keys.clearKeys();
+            keys.setLeases(Set.of());
+            refusals.learn(Set.of(), true);
+        }
+        for (step = 1; step < log.size(); step++) {
+            progress.reached(step, log.size());
+            known.link(step);
+            Truth wrote = apply(log.request(step));
+            if (log.isGap(step)) {
+                forget();
+            } else {
+                known.learnWrote(step, wrote);
+            }
+            if (step == appliedStep) {
+                keys.load(db);
+                if (db.settingsKnown) {
+                    refusals.learn(db.alarms, !db.authEnabled);
+                }
+            }
+        }
+    }
+
+    private void forget() {
+        keys = new KeyStates(log, rows, known);
+        refusals.forget(step);
+    }
+
+    /** Returns whether the request raised the revision. */
+    private Truth apply(LoggedRequest request) {
+        Truth allowed = refusals.allows(request).and(Truth.yesOrMaybe(log.isCommitted(step)));
+        switch (request.op()) {
+            case Put _, Delete _, Txn _ -> {
+                return write(request, allowed);
+            }
+            case Revoke(long lease) -> {
+                return revoke(lease, surelyWrote() ? Truth.YES : allowed);
+            }
+            case Grant(long lease, long ttl) -> {
+                if (allowed != Truth.NO && ttl <= Lessor.MAX_LEASE_TTL_SECONDS) {
+                    keys.setLease(lease, keys.hasLease(lease).or(allowed));
+                    leases.putIfAbsent(lease, ttl);
+                }
+            }
+            case Alarm alarm -> refusals.change(step, alarm);
+            case Other.AUTH_SWITCH -> refusals.switchAuth(step);
+            case Other _ -> {}
+        }
+        return Truth.NO;
+    }
+
+    private boolean surelyWrote() {
+        return known.wrote(step) == Truth.YES && !log.isGap(step);
+    }
+
+    private Truth write(LoggedRequest request, Truth allowed) {
+        effects.clear();
+        nextRow = log.firstRow(step);
+        Truth valid = allowed.and(plan(request.op(), ++branches, Truth.YES));
+        Set<Integer> taken = takenBranches();
+        Truth wrote = Truth.NO;
+        for (Effect effect : effects) {
+            Truth applied = effect.chosen().and(valid);
+            if (taken.contains(effect.branch())) {
+                known.require(applied != Truth.NO);
+                applied = Truth.YES;
+            }
+            if (effect.op() instanceof Put put) {
+                known.learnStored(effect.row(), applied);
+                wrote = wrote.or(put(put, effect.row()));
+                if (applied == Truth.YES) {
+                    refusals.passed(request);
+                }
+            } else if (effect.op() instanceof Delete delete && applied != Truth.NO) {
+                wrote = wrote.or(deleteRange(rows.key(effect.row()), delete.end(), applied));
+            }
+        }
+        long guard = log.guard(step);
+        if (guard >= 0 && guard <= known.least(step - 1) && valid == Truth.YES) {
+            // Whether this request won or lost, another one with the same guard will lose.
+            keys.exclude(rows.key(log.firstRow(step)), guard);
+        }
+        return wrote;
+    }
+
+    /** Collects the effects, and returns whether etcd's checks of the chosen ones pass. */
+    private Truth plan(Op op, int branch, Truth chosen) {
+        Truth valid = Truth.YES;
+        switch (op) {
+            case Put put -> {
+                valid = keys.hasLease(put.lease());
+                if (put.keepsValue() || put.keepsLease()) {
+                    valid = valid.and(keys.exists(rows.key(nextRow)));
+                }
+                effects.add(new Effect(op, nextRow++, branch, chosen));
+            }
+            case Delete _ -> effects.add(new Effect(op, nextRow++, branch, chosen));
+            case Txn txn -> {
+                Truth holds = Truth.YES;
+                for (Compare compare : txn.compares()) {
+                    holds = holds.and(keys.holds(compare, rows.key(nextRow++), step));
+                }
+                valid = planBranch(txn.success(), chosen.and(holds)).and(planBranch(txn.failure(), chosen.and(holds.not())));
+            }
+            case Other.PAST_READ -> valid = Truth.MAYBE;
+            default -> {}
+        }
+        return valid.or(chosen.not());
+    }
+
+    private Truth planBranch(List<Op> ops, Truth chosen) {
+        int branch = ++branches;
+        Truth valid = Truth.YES;
+        for (Op op : ops) {
+            valid = valid.and(plan(op, branch, chosen));
+        }
+        return valid;
+    }
+
+    /** The branches with an anchored put, or the only one that explains a new revision. */
+    private Set<Integer> takenBranches() {
+        Set<Integer> taken = new HashSet<>();
+        Set<Integer> possible = new HashSet<>();
+        for (Effect effect : effects) {
+            if (known.stored(effect.row()) == Truth.YES) {
+                taken.add(effect.branch());
+            }
+            if (effect.chosen() != Truth.NO) {
+                possible.add(effect.branch());
+            }
+        }
+        return surelyWrote() && possible.size() == 1 ? possible : taken;
+    }
+
+    private Truth put(Put put, int row) {
+        if (known.wrote(step) == Truth.NO) {
+            known.learnStored(row, Truth.NO);
+        }
+        Truth stored = known.stored(row);
+        if (stored == Truth.NO) {
+            return stored;
+        }
+        if (stored == Truth.YES) {
+            known.learnWrote(step, stored);
+            keys.setLease(put.lease(), stored);
+        }
+        int before = keys.row(rows.key(row));
+        boolean inherits = before != Rows.NONE;
+        rows.setValue(
+                row,
+                put.keepsValue() && inherits ? rows.value(before) : put.value(),
+                put.keepsLease() && inherits ? rows.lease(before) : put.lease());
+        if (put.keepsValue() && !inherits) {
+ unknownValues.set(row);
+}
+        setVersion(row, before);
+        keys.put(row, inherits || !(put.keepsValue() || put.keepsLease()) ? stored : Truth.MAYBE);
+        return stored;
+    }
+
+    private void setVersion(int row, int before) {
+        long revision = known.isExact(step) ? known.least(step) : 0;
+        int twin = known.twins.getInt(row);
+        if (twin != Rows.NONE && rows.revision(twin) == revision) {
+            rows.setVersion(row, rows.created(twin), rows.version(twin));
+        } else if (log.guard(step) == 0 || keys.exists(rows.key(row)) == Truth.NO) {
+            rows.setVersion(row, revision, 1);
+        } else if (before != Rows.NONE && rows.version(before) > 0) {
+            rows.setVersion(row, rows.created(before), rows.version(before) + 1);
+        } else {
+            rows.setVersion(row, 0, 0);
+        }
+    }
+
+    private Truth deleteRange(int firstKey, MemorySegment end, Truth applied) {
+        boolean single = end.byteSize() == 0;
+        boolean onlyCause = single && effects.size() == 1 && surelyWrote();
+        Truth wrote = single || keys.allKeysKnown() ? Truth.NO : Truth.MAYBE;
+        for (int key : keys.range(firstKey, end)) {
+            wrote = wrote.or(delete(key, applied, onlyCause ? Truth.YES : keys.exists(key)));
+        }
+        return wrote;
+    }
+
+    private Truth delete(int key, Truth applied, Truth existed) {
+        if (applied == Truth.MAYBE && known.wrote(step) == Truth.NO) {
+            return Truth.NO;
+        }
+        deletions.add(step, key, applied, existed);
+        keys.delete(key, applied);
+        return applied.and(existed);
+    }
+
+    private Truth revoke(long lease, Truth allowed) {
+        if (allowed.and(keys.hasLease(lease)) == Truth.NO) {
+            return Truth.NO;
+        }
+        Truth wrote = keys.allKeysKnown() ? Truth.NO : Truth.MAYBE;
+        for (int row : keys.attached(lease)) {
+            int key = rows.key(row);
+            Truth exists = keys.exists(key);
+            if (exists == Truth.MAYBE || keys.row(key) == row) {
+                wrote = wrote.or(delete(key, allowed.and(exists), exists));
+            }
+        }
+        keys.setLease(lease, allowed.not());
+        revoked.put(lease, step);
+        if (allowed == Truth.YES) {
+            leases.remove(lease);
+        }
+        return wrote;
+    }
+}
