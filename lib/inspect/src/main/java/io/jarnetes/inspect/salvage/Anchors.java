@@ -4,6 +4,7 @@ import io.jarnetes.inspect.salvage.Rows.Mark;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.IntBinaryOperator;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
@@ -133,26 +134,56 @@ final class Anchors {
 
     /** Anchors puts by later guards, assuming that a guard names a revision that its key had. */
     void byGuards(Knowledge known) {
+        BitSet open = new BitSet();
+        int[] writesUpTo = new int[log.size()];
         for (int step = 1; step < log.size(); step++) {
             progress.reached(step, log.size());
-            long revision = log.guard(step);
-            if (revision > 0 && !log.isGap(step)) {
-                known.bound(step - 1, revision, Ranges.END);
-                if (!gapMayHaveWritten(known, revision, step)) {
-                    int put = putBefore(known, log.firstRow(step), revision);
-                    known.require(put != Rows.NONE);
-                    if (put != SEVERAL) {
-                        known.anchor(put, revision);
-                    }
+            writesUpTo[step] = writesUpTo[step - 1] + (known.wrote(step) == Truth.YES ? 1 : 0);
+            if (log.guard(step) > 0 && !log.isGap(step)) {
+                known.bound(step - 1, log.guard(step), Ranges.END);
+                if (byGuard(known, step) == SEVERAL) {
+                    open.set(step);
                 }
             }
         }
+        // Each anchor leaves fewer revisions to the gap before it, which may decide the next older.
+        IntBinaryOperator newestFirst = (a, b) -> Long.compare(log.guard(b), log.guard(a));
+        for (int step : Ids.sort(open.stream().toArray(), newestFirst, progress)) {
+            int put = byGuard(known, step);
+            if (put != SEVERAL) {
+                int at = log.step(put);
+                limitGap(
+                        known,
+                        at,
+                        log.guard(step) - writesUpTo[at - 1] + writesUpTo[gapBefore(at)]);
+            }
+        }
+    }
+
+    /** Returns the put that this step's guard anchors, or {@link #SEVERAL}. */
+    private int byGuard(Knowledge known, int step) {
+        long revision = log.guard(step);
+        int put =
+                gapMayHaveWritten(known, revision, step)
+                        ? SEVERAL
+                        : putBefore(known, log.firstRow(step), revision);
+        known.require(put != Rows.NONE);
+        if (put != SEVERAL) {
+            known.anchor(put, revision);
+        }
+        return put;
     }
 
     /** Like {@link #putOf}, for the revision that the compare in this row names. */
     private int putBefore(Knowledge known, int row, long revision) {
         int key = rows.key(row);
-        int end = Ids.first(0, byKey.length, i -> rows.key(byKey[i]) > key || (rows.key(byKey[i]) == key && byKey[i] > row));
+        int end =
+                Ids.first(
+                        0,
+                        byKey.length,
+                        i ->
+                                rows.key(byKey[i]) > key
+                                        || (rows.key(byKey[i]) == key && byKey[i] > row));
         List<Integer> candidates = new ArrayList<>();
         for (int i = end - 1; i >= 0 && rows.key(byKey[i]) == key; i--) {
             if (known.most(log.step(byKey[i])) < revision) {

@@ -50,7 +50,8 @@ final class ClusterLog {
         long commit = logs.stream().mapToLong(MemberLog::commit).max().orElse(0);
         this.endsInDamage =
                 !logs.isEmpty()
-                        && logs.stream().allMatch(log -> log.endsInDamage() || log.commit() < commit);
+                        && logs.stream()
+                                .allMatch(log -> log.endsInDamage() || log.commit() < commit);
         merge(logs, Math.max(commit, appliedIndex), progress);
     }
 
@@ -182,7 +183,9 @@ final class ClusterLog {
 
     /** The last step that the database has applied; -1 if that isn't known. */
     int appliedStep() {
-        return appliedIndex == 0 ? -1 : Ids.first(0, size, step -> indexes.get(step) >= appliedIndex);
+        return appliedIndex == 0
+                ? -1
+                : Ids.first(0, size, step -> indexes.get(step) >= appliedIndex);
     }
 
     int firstRow(int step) {

@@ -150,10 +150,14 @@ final class DatabaseScan {
         Item bucket = buckets.get(name.diskName());
         boolean[] whole = {bucket != null};
         if (bucket != null) {
-            file.walk(bucket, searched, leaf -> {
-                whole[0] &= count(KeyLeaf.of(leaf).writes().isEmpty() && readAll(leaf, taker));
-                return whole[0];
-            });
+            file.walk(
+                    bucket,
+                    searched,
+                    leaf -> {
+                        whole[0] &=
+                                count(KeyLeaf.of(leaf).writes().isEmpty() && readAll(leaf, taker));
+                        return whole[0];
+                    });
         }
         return whole[0];
     }
@@ -243,7 +247,8 @@ final class DatabaseScan {
             Leaf leaf = file.loose(id);
             Item inline = buckets(leaf).get(Bucket.KEY.diskName());
             boolean suspect = false;
-            for (KeyLeaf.Write write : KeyLeaf.of(inline == null ? leaf : file.inline(inline)).writes()) {
+            for (KeyLeaf.Write write :
+                    KeyLeaf.of(inline == null ? leaf : file.inline(inline)).writes()) {
                 long revision = write.revision();
                 boolean free = revision <= db.revision && !db.lost.overlaps(revision, revision);
                 // Damage may have wiped out the header that shows the reuse of the next pages.

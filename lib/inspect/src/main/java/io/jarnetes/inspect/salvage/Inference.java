@@ -110,6 +110,10 @@ final class Inference {
                 replay(known, (_, _, _, _) -> {});
                 known.linkAll();
             }
+            // Without the applied index, only common values tie the log to the database.
+            known.require(
+                    trust != Trust.NO_APPLIED_INDEX
+                            || log.puts().anyMatch(put -> known.twins.get(put) != Rows.NONE));
             known.freeze();
             return known;
         } catch (Knowledge.ContradictionException _) {

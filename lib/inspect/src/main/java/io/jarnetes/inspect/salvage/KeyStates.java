@@ -111,11 +111,15 @@ final class KeyStates {
             return absent.get(key) ? new int[0] : new int[] {key};
         }
         int to = Slices.text(end).equals("\0") ? rows.keyCount() : rows.keyFrom(end);
-        return IntStream.iterate(absent.nextClearBit(key), k -> k < to, k -> absent.nextClearBit(k + 1)).toArray();
+        return IntStream.iterate(
+                        absent.nextClearBit(key), k -> k < to, k -> absent.nextClearBit(k + 1))
+                .toArray();
     }
 
     Truth hasLease(long id) {
-        return id == 0 ? Truth.YES : leases.getOrDefault(id, allLeasesKnown ? Truth.NO : Truth.MAYBE);
+        return id == 0
+                ? Truth.YES
+                : leases.getOrDefault(id, allLeasesKnown ? Truth.NO : Truth.MAYBE);
     }
 
     void setLease(long id, Truth exists) {
@@ -142,8 +146,10 @@ final class KeyStates {
             if (row(key) != Rows.NONE) {
                 all = all.and(holdsFor(compare, row(key)));
             } else {
-                boolean impossible = log.guard(step) >= 0
-                        && (log.guard(step) + 1 == excluded.get(key) || log.guard(step) > known.most(step - 1));
+                boolean impossible =
+                        log.guard(step) >= 0
+                                && (log.guard(step) + 1 == excluded.get(key)
+                                        || log.guard(step) > known.most(step - 1));
                 all = all.and(impossible ? Truth.NO : Truth.MAYBE);
             }
         }
@@ -152,14 +158,16 @@ final class KeyStates {
 
     private Truth holdsFor(Compare compare, int row) {
         return switch (compare.target()) {
-            case VALUE -> Truth.of(accepts(compare, Slices.compare(rows.value(row), compare.value())));
+            case VALUE ->
+                    Truth.of(accepts(compare, Slices.compare(rows.value(row), compare.value())));
             case LEASE -> within(compare, rows.lease(row), rows.lease(row));
             case VERSION -> positive(compare, rows.version(row));
             case CREATE -> positive(compare, rows.created(row));
             case MOD ->
                     row < rows.pagesEnd()
                             ? positive(compare, rows.revision(row))
-                            : within(compare, known.least(log.step(row)), known.most(log.step(row)));
+                            : within(
+                                    compare, known.least(log.step(row)), known.most(log.step(row)));
         };
     }
 

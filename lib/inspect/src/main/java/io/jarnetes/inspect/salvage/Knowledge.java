@@ -133,7 +133,10 @@ final class Knowledge {
         long min = wrote(step) == Truth.YES ? 1 : 0;
         long max = wrote(step) == Truth.NO ? 0 : log.width(step);
         bound(step, least[step - 1] + min, most[step - 1] + max);
-        bound(step - 1, least[step] - max, most[step] == Ranges.END ? Ranges.END : most[step] - min);
+        bound(
+                step - 1,
+                least[step] - max,
+                most[step] == Ranges.END ? Ranges.END : most[step] - min);
         if (least[step] > most[step - 1]) {
             wrote.learn(step, Truth.YES);
         } else if (most[step] == least[step - 1]) {

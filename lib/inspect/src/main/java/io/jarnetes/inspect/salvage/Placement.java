@@ -1,9 +1,9 @@
 package io.jarnetes.inspect.salvage;
 
-import java.util.BitSet;
 import io.jarnetes.inspect.salvage.Provenance.Doubt;
 import io.jarnetes.inspect.salvage.Provenance.Origin;
 import io.jarnetes.inspect.salvage.Rows.Mark;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 
@@ -53,7 +53,8 @@ final class Placement {
         log.puts().forEach(row -> put(row, !replay.unknownValues.get(row)));
         markRevoked(replay.revoked);
         if (!inference.continuesDatabase()) {
-            notes.add("The WAL doesn't fit the database: they may be of different times or clusters.");
+            notes.add(
+                    "The WAL doesn't fit the database: they may be of different times or clusters.");
         }
         return replay;
     }
@@ -84,7 +85,8 @@ final class Placement {
 
     /** Whether the tree has what this step wrote, unless that was compacted. */
     private boolean isInDatabase(int step) {
-        return known.most(step) <= db.revision && !db.lost.overlaps(known.least(step), known.most(step));
+        return known.most(step) <= db.revision
+                && !db.lost.overlaps(known.least(step), known.most(step));
     }
 
     private void placeRow(int row, int step, Truth applied, boolean exact) {
@@ -113,7 +115,10 @@ final class Placement {
     private void markRevoked(Map<Long, Integer> revoked) {
         for (int row = 1; row < rows.end(); row++) {
             Integer step = revoked.isEmpty() ? null : revoked.get(rows.lease(row));
-            boolean ended = step != null && known.wrote(step) != Truth.NO && known.most(step) > rows.revision(row);
+            boolean ended =
+                    step != null
+                            && known.wrote(step) != Truth.NO
+                            && known.most(step) > rows.revision(row);
             rows.mark(row, Mark.MAYBE_DELETED, ended || overflowed.get(rows.key(row)));
         }
     }

@@ -102,7 +102,9 @@ final class Reconciler {
     /** Whether the tree would have this write if it were of the same history. */
     private boolean contradictsTree(int row, boolean inWal) {
         long revision = rows.revision(row);
-        if (rows.is(row, Mark.IN_TREE) || rows.is(row, Mark.ESTIMATED) || db.lost.overlaps(revision, revision)) {
+        if (rows.is(row, Mark.IN_TREE)
+                || rows.is(row, Mark.ESTIMATED)
+                || db.lost.overlaps(revision, revision)) {
             return false;
         }
         if (revision > db.revision) {
@@ -147,20 +149,29 @@ final class Reconciler {
         if (next != Rows.NONE && rows.doubt(next) == null && rows.created(next) - 1 > revision) {
             latest = Math.min(latest, rows.created(next) - 1);
         }
-        if (pending != Rows.NONE && rows.doubt(pending) == null && rows.revision(pending) <= latest) {
+        if (pending != Rows.NONE
+                && rows.doubt(pending) == null
+                && rows.revision(pending) <= latest) {
             return rows.is(next, Mark.DELETION) && !compacted ? Rows.NONE : pending;
         }
         if (latest == Ranges.END) {
             return Rows.NONE;
         }
         int row = rows.addDeletion(rows.key(live), Origin.INFERRED);
-        rows.place(row, pending == Rows.NONE ? latest : Math.clamp(rows.revision(pending), revision + 1, latest));
+        rows.place(
+                row,
+                pending == Rows.NONE
+                        ? latest
+                        : Math.clamp(rows.revision(pending), revision + 1, latest));
         rows.mark(row, Mark.ESTIMATED, true);
         return row;
     }
 
     private boolean mayLackWrites(int next) {
-        long until = next == Rows.NONE ? Ranges.END : rows.revision(next) - (rows.is(next, Mark.ESTIMATED) ? 0 : 1);
+        long until =
+                next == Rows.NONE
+                        ? Ranges.END
+                        : rows.revision(next) - (rows.is(next, Mark.ESTIMATED) ? 0 : 1);
         // What a compaction has kept, it has kept with all later writes.
         Ranges missing = rows.is(live, Mark.IN_TREE) ? lost : lostOrCompacted;
         long since = rows.revision(live) + (rows.is(live, Mark.ESTIMATED) ? 0 : 1);

@@ -80,7 +80,8 @@ final class Refusals {
     Truth allows(LoggedRequest request) {
         // Authentication needs a user, and adding one raises the revision above 1.
         boolean authOff = request.authRevision() == 1 || known.authOffFrom.get(authSince);
-        Truth allowed = Truth.yesOrMaybe(allAlarmsKnown && (authOff || request.op() instanceof Grant));
+        Truth allowed =
+                Truth.yesOrMaybe(allAlarmsKnown && (authOff || request.op() instanceof Grant));
         if (has(true)) {
             allowed = has(false) ? Truth.MAYBE : Truth.NO;
         }

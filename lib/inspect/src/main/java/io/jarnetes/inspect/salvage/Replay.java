@@ -180,7 +180,9 @@ final class Replay {
                 for (Compare compare : txn.compares()) {
                     holds = holds.and(keys.holds(compare, rows.key(nextRow++), step));
                 }
-                valid = planBranch(txn.success(), chosen.and(holds)).and(planBranch(txn.failure(), chosen.and(holds.not())));
+                valid =
+                        planBranch(txn.success(), chosen.and(holds))
+                                .and(planBranch(txn.failure(), chosen.and(holds.not())));
             }
             case Other.PAST_READ -> valid = Truth.MAYBE;
             default -> {}
@@ -231,8 +233,8 @@ final class Replay {
                 put.keepsValue() && inherits ? rows.value(before) : put.value(),
                 put.keepsLease() && inherits ? rows.lease(before) : put.lease());
         if (put.keepsValue() && !inherits) {
- unknownValues.set(row);
-}
+            unknownValues.set(row);
+        }
         setVersion(row, before);
         keys.put(row, inherits || !(put.keepsValue() || put.keepsLease()) ? stored : Truth.MAYBE);
         return stored;

@@ -23,7 +23,13 @@ final class Salvage {
     /**
      * @param leases their times to live by their ids
      */
-    record Findings(Rows rows, Timeline timeline, Database db, Map<Long, Long> leases, List<String> alarms, Report report) {}
+    record Findings(
+            Rows rows,
+            Timeline timeline,
+            Database db,
+            Map<Long, Long> leases,
+            List<String> alarms,
+            Report report) {}
 
     private final MappedFiles files;
     private final Progress progress;
@@ -42,10 +48,13 @@ final class Salvage {
     }
 
     void read(SalvagedStore.Member member) {
-        readIfThere(member.database(), path -> {
-            DatabaseScan scan = new DatabaseScan(path, files.map(path).bytes(), rows, progress);
-            databases.add(scan.read(member.checksumWrong(), notes));
-        });
+        readIfThere(
+                member.database(),
+                path -> {
+                    DatabaseScan scan =
+                            new DatabaseScan(path, files.map(path).bytes(), rows, progress);
+                    databases.add(scan.read(member.checksumWrong(), notes));
+                });
         readIfThere(member.wal(), path -> logs.add(MemberLog.read(path, files, progress, notes)));
     }
 
@@ -79,18 +88,28 @@ final class Salvage {
         noteGaps(log);
         progress.begin("Putting the history together");
         Timeline timeline = new Timeline(rows, db, lost, lostOrCompacted, progress);
-        List<String> names = alarms.stream().map(alarm -> alarm.corrupt() ? "CORRUPT" : "NOSPACE").distinct().sorted().toList();
+        List<String> names =
+                alarms.stream()
+                        .map(alarm -> alarm.corrupt() ? "CORRUPT" : "NOSPACE")
+                        .distinct()
+                        .sorted()
+                        .toList();
         return new Findings(rows, timeline, db, leases, names, report(timeline, db, log.entries()));
     }
 
     /** One database decides what exists. The others only add values. */
     private Database chooseDatabase() {
-        Database db = databases.stream()
-                .max(Comparator.comparing(Database::whole).thenComparingLong(each -> each.appliedIndex))
-                .orElseGet(Database::new);
+        Database db =
+                databases.stream()
+                        .max(
+                                Comparator.comparing(Database::whole)
+                                        .thenComparingLong(each -> each.appliedIndex))
+                        .orElseGet(Database::new);
         IntStream.range(db.firstRow, db.endRow).forEach(row -> rows.mark(row, Mark.IN_TREE, true));
         lost.addAll(db.lost);
-        boolean newerPages = IntStream.range(1, rows.pagesEnd()).anyMatch(row -> rows.revision(row) > db.revision);
+        boolean newerPages =
+                IntStream.range(1, rows.pagesEnd())
+                        .anyMatch(row -> rows.revision(row) > db.revision);
         if (!db.newest
                 || (newerPages && !databases.stream().allMatch(Database::whole))
                 || logs.stream().anyMatch(log -> log.size() == 0 && log.endsInDamage())) {
@@ -103,9 +122,15 @@ final class Salvage {
 
     private void noteGaps(ClusterLog log) {
         if (databases.isEmpty() && !log.beginsEmpty()) {
-            notes.add("There is no database, so keys that were last written before the WAL begins are missing.");
+            notes.add(
+                    "There is no database, so keys that were last written before the WAL begins are missing.");
         }
-        long missing = IntStream.range(1, log.size()).dropWhile(log::isGap).filter(log::isGap).mapToLong(log::width).sum();
+        long missing =
+                IntStream.range(1, log.size())
+                        .dropWhile(log::isGap)
+                        .filter(log::isGap)
+                        .mapToLong(log::width)
+                        .sum();
         if (missing > 0) {
             notes.add("The WAL lacks %d of its entries.".formatted(missing));
         }
@@ -120,7 +145,9 @@ final class Salvage {
         if (values.isEmpty() && !db.whole()) {
             throw new InspectException(
                     "nothing can be salvaged: "
-                            + (failures.isEmpty() ? "no page or WAL entry with a value of etcd was found" : failures.getFirst()));
+                            + (failures.isEmpty()
+                                    ? "no page or WAL entry with a value of etcd was found"
+                                    : failures.getFirst()));
         }
         return new Report(
                 Collections.unmodifiableMap(values),

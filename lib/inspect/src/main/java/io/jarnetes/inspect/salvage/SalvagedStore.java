@@ -159,7 +159,9 @@ public final class SalvagedStore implements StoreReader {
 
     @Override
     public long keys(String prefix, long revision, Consumer<Pair> taker) {
-        lastWrites(prefix, "", revision).filter(this::isValue).forEach(row -> taker.accept(pair(row, false)));
+        lastWrites(prefix, "", revision)
+                .filter(this::isValue)
+                .forEach(row -> taker.accept(pair(row, false)));
         return resolve(revision);
     }
 
@@ -176,7 +178,9 @@ public final class SalvagedStore implements StoreReader {
     public void deletions(String prefix, long revision, Consumer<Pair> taker) {
         lastWrites(prefix, "", revision)
                 .filter(row -> rows.is(row, Mark.DELETION))
-                .filter(row -> timeline.writes(rows.key(row), 1, rows.revision(row)).stream().anyMatch(this::isValue))
+                .filter(row ->
+                        timeline.writes(rows.key(row), 1, rows.revision(row)).stream()
+                                .anyMatch(this::isValue))
                 .forEach(row -> taker.accept(pair(row, false)));
     }
 

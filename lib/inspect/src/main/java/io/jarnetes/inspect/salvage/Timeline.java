@@ -31,23 +31,28 @@ final class Timeline {
     Timeline(Rows rows, Database db, Ranges lost, Ranges lostOrCompacted, Progress progress) {
         this.rows = rows;
         BitSet kept = new BitSet();
-        IntConsumer keep = row -> {
-            if (rows.doubt(row) == Doubt.OTHER_HISTORY) {
-                foreign.computeIfAbsent(rows.key(row), _ -> new ArrayList<>()).add(row);
-            } else {
-                byKey.set(size++, row);
-                kept.set(row);
-            }
-        };
+        IntConsumer keep =
+                row -> {
+                    if (rows.doubt(row) == Doubt.OTHER_HISTORY) {
+                        foreign.computeIfAbsent(rows.key(row), _ -> new ArrayList<>()).add(row);
+                    } else {
+                        byKey.set(size++, row);
+                        kept.set(row);
+                    }
+                };
         reconcile(new Reconciler(rows, db, lost, lostOrCompacted, keep), progress);
         byRevision = Ids.sort(kept.stream().toArray(), this::compareRevisions, progress);
     }
 
     private void reconcile(Reconciler reconciler, Progress progress) {
-        int[] found = Ids.sort(
-                groupedByKey(),
-                (a, b) -> rows.key(a) == rows.key(b) ? compareRevisions(a, b) : rows.key(a) - rows.key(b),
-                progress);
+        int[] found =
+                Ids.sort(
+                        groupedByKey(),
+                        (a, b) ->
+                                rows.key(a) == rows.key(b)
+                                        ? compareRevisions(a, b)
+                                        : rows.key(a) - rows.key(b),
+                        progress);
         for (int key = 0, to = 0; key < rows.keyCount(); key++) {
             progress.reached(key, rows.keyCount());
             int from = to;
@@ -77,11 +82,16 @@ final class Timeline {
 
     private int compareRevisions(int a, int b) {
         int order = Long.compare(rows.revision(a), rows.revision(b));
-        return order != 0 ? order : Boolean.compare(rows.is(a, Mark.ESTIMATED), rows.is(b, Mark.ESTIMATED));
+        return order != 0
+                ? order
+                : Boolean.compare(rows.is(a, Mark.ESTIMATED), rows.is(b, Mark.ESTIMATED));
     }
 
     private int after(int key, long revision) {
-        return Ids.first(starts.getInt(key), starts.getInt(key + 1), i -> rows.revision(byKey.getInt(i)) > revision);
+        return Ids.first(
+                starts.getInt(key),
+                starts.getInt(key + 1),
+                i -> rows.revision(byKey.getInt(i)) > revision);
     }
 
     /** A key's last write up to a revision, or {@link Rows#NONE}. */
@@ -92,10 +102,13 @@ final class Timeline {
 
     /** A key's writes in a range of revisions, in order, and with those of other histories. */
     List<Integer> writes(int key, long from, long to) {
-        Stream<Integer> others = foreign.getOrDefault(key, List.of()).stream()
-                .filter(row -> rows.revision(row) >= from && rows.revision(row) <= to);
+        Stream<Integer> others =
+                foreign.getOrDefault(key, List.of()).stream()
+                        .filter(row -> rows.revision(row) >= from && rows.revision(row) <= to);
         IntStream own = IntStream.range(after(key, from - 1), after(key, to)).map(byKey::getInt);
-        return Stream.concat(others, own.boxed()).sorted(Comparator.comparingLong(rows::revision)).toList();
+        return Stream.concat(others, own.boxed())
+                .sorted(Comparator.comparingLong(rows::revision))
+                .toList();
     }
 
     /** The writes of the first revision from this one on that has any. */
@@ -115,7 +128,8 @@ final class Timeline {
     /** All rows but the deletions. */
     IntStream values() {
         IntStream others = foreign.values().stream().flatMap(List::stream).mapToInt(row -> row);
-        return IntStream.concat(Arrays.stream(byRevision), others).filter(row -> !rows.is(row, Mark.DELETION));
+        return IntStream.concat(Arrays.stream(byRevision), others)
+                .filter(row -> !rows.is(row, Mark.DELETION));
     }
 
     /** Counts the lost revisions between the writes that were found after this revision. */

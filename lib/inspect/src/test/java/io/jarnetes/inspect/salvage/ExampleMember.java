@@ -63,7 +63,12 @@ final class ExampleMember implements AutoCloseable {
     }
 
     long revision(String key) {
-        return store.range(KeyRange.of(key.getBytes(ISO_8859_1)), RangeOptions.LATEST).kvs().stream().mapToLong(KeyValue::modRevision).sum();
+        return store
+                .range(KeyRange.of(key.getBytes(ISO_8859_1)), RangeOptions.LATEST)
+                .kvs()
+                .stream()
+                .mapToLong(KeyValue::modRevision)
+                .sum();
     }
 
     /** Creates or updates a key as Kubernetes does. */
@@ -75,10 +80,16 @@ final class ExampleMember implements AutoCloseable {
         apply(Requests.when(key, revision(key), Requests.delete(key, "")));
     }
 
-    /** Values that weren't committed before leave no trace in the file. */
-    void compact() {
+    /** The file after a compaction and a defragmentation. */
+    byte[] withoutHistory() throws IOException {
         store.compact(store.revision());
-        COMPACT
+        while (store.finishedCompactRevision() < store.revision()) {
+            backend.commit();
+            store.compactStep();
+        }
+        backend.commit();
+        backend.defrag();
+        return bytes();
     }
 
     byte[] bytes() throws IOException {
@@ -96,29 +107,36 @@ final class ExampleMember implements AutoCloseable {
 
     /** A WAL of committed entries, without the first ones. */
     Path wal(int purged) {
-        return wal(wal -> entries.stream().skip(purged).forEach(entry -> wal.save(new HardState(2, 0, entry.index()), List.of(entry))));
+        return wal(wal ->
+                entries.stream()
+                        .skip(purged)
+                        .forEach(entry ->
+                                wal.save(new HardState(2, 0, entry.index()), List.of(entry))));
     }
 
     Path wal(Consumer<Wal> writer) {
         Path folder = dir.resolve("wal" + files++);
-        try (Wal wal = Wal.create(Disk.real(), folder, new byte[] {8, 1}, new WalOptions(8192, true))) {
+        try (Wal wal =
+                Wal.create(Disk.real(), folder, new byte[] {8, 1}, new WalOptions(8192, true))) {
             writer.accept(wal);
         }
         return folder;
     }
 
     SalvagedStore salvage(byte @Nullable [] database, @Nullable Path wal) throws IOException {
-        return salvage(List.of(new SalvagedStore.Member(database == null ? null : file(database), wal)));
+        return salvage(
+                List.of(new SalvagedStore.Member(database == null ? null : file(database), wal)));
     }
 
     SalvagedStore salvage(List<SalvagedStore.Member> members) {
-        Progress silent = new Progress() {
-            @Override
-            public void begin(String what) {}
+        Progress silent =
+                new Progress() {
+                    @Override
+                    public void begin(String what) {}
 
-            @Override
-            public void reached(long done, long total) {}
-        };
+                    @Override
+                    public void reached(long done, long total) {}
+                };
         opened.add(SalvagedStore.open(members, silent));
         return opened.getLast();
     }
@@ -126,17 +144,26 @@ final class ExampleMember implements AutoCloseable {
     /** A line for each write: the revision, the value's first word, and the provenance. */
     static List<String> history(SalvagedStore store, String key) {
         List<String> lines = new ArrayList<>();
-        store.history(key, pair -> {
-            Provenance from = store.provenance(pair);
-            byte[] value = pair.value();
-            lines.add("%s %s %s%s%s%s".formatted(
-                    from.revisionKnown() ? Long.toString(pair.revision()) : "~",
-                    value == null ? "deleted" : new String(value, ISO_8859_1).split(" ", 2)[0],
-                    from.origin(),
-                    from.certain() ? "" : " " + from.doubt(),
-                    from.mayBeOutdated() ? " outdated?" : "",
-                    from.mayBeDeleted() ? " deleted?" : ""));
-        });
+        store.history(
+                key,
+                pair -> {
+                    Provenance from = store.provenance(pair);
+                    byte[] value = pair.value();
+                    lines.add(
+                            "%s %s %s%s%s%s"
+                                    .formatted(
+                                            from.revisionKnown()
+                                                    ? Long.toString(pair.revision())
+                                                    : "~",
+                                            value == null
+                                                    ? "deleted"
+                                                    : new String(value, ISO_8859_1)
+                                                            .split(" ", 2)[0],
+                                            from.origin(),
+                                            from.certain() ? "" : " " + from.doubt(),
+                                            from.mayBeOutdated() ? " outdated?" : "",
+                                            from.mayBeDeleted() ? " deleted?" : ""));
+                });
         return lines;
     }
 

@@ -28,21 +28,36 @@ final class Requests {
     }
 
     static InternalRaftRequest put(String key, String value, long lease) {
-        return InternalRaftRequest.newBuilder().setPut(PutRequest.newBuilder().setKey(bytes(key)).setValue(bytes(value)).setLease(lease)).build();
+        return InternalRaftRequest.newBuilder()
+                .setPut(
+                        PutRequest.newBuilder()
+                                .setKey(bytes(key))
+                                .setValue(bytes(value))
+                                .setLease(lease))
+                .build();
     }
 
     static InternalRaftRequest touch(String key) {
-        return InternalRaftRequest.newBuilder().setPut(PutRequest.newBuilder().setKey(bytes(key)).setIgnoreValue(true)).build();
+        return InternalRaftRequest.newBuilder()
+                .setPut(PutRequest.newBuilder().setKey(bytes(key)).setIgnoreValue(true))
+                .build();
     }
 
     static InternalRaftRequest delete(String key, String end) {
-        return InternalRaftRequest.newBuilder().setDeleteRange(DeleteRangeRequest.newBuilder().setKey(bytes(key)).setRangeEnd(bytes(end))).build();
+        return InternalRaftRequest.newBuilder()
+                .setDeleteRange(
+                        DeleteRangeRequest.newBuilder().setKey(bytes(key)).setRangeEnd(bytes(end)))
+                .build();
     }
 
     /** A transaction that compares the key's mod revision. */
-    static InternalRaftRequest when(String key, long revision, InternalRaftRequest then, InternalRaftRequest... otherwise) {
+    static InternalRaftRequest when(
+            String key, long revision, InternalRaftRequest then, InternalRaftRequest... otherwise) {
         TxnRequest.Builder txn = TxnRequest.newBuilder().addSuccess(op(then));
-        txn.addCompareBuilder().setKey(bytes(key)).setTarget(Compare.CompareTarget.MOD).setModRevision(revision);
+        txn.addCompareBuilder()
+                .setKey(bytes(key))
+                .setTarget(Compare.CompareTarget.MOD)
+                .setModRevision(revision);
         Stream.of(otherwise).map(Requests::op).forEach(txn::addFailure);
         return InternalRaftRequest.newBuilder().setTxn(txn).build();
     }
@@ -52,19 +67,32 @@ final class Requests {
         if (request.hasTxn()) {
             return op.setRequestTxn(request.getTxn()).build();
         }
-        return request.hasPut() ? op.setRequestPut(request.getPut()).build() : op.setRequestDeleteRange(request.getDeleteRange()).build();
+        return request.hasPut()
+                ? op.setRequestPut(request.getPut()).build()
+                : op.setRequestDeleteRange(request.getDeleteRange()).build();
     }
 
     static InternalRaftRequest grant(long lease) {
-        return InternalRaftRequest.newBuilder().setLeaseGrant(LeaseGrantRequest.newBuilder().setID(lease).setTTL(60)).build();
+        return InternalRaftRequest.newBuilder()
+                .setLeaseGrant(LeaseGrantRequest.newBuilder().setID(lease).setTTL(60))
+                .build();
     }
 
     static InternalRaftRequest revoke(long lease) {
-        return InternalRaftRequest.newBuilder().setLeaseRevoke(LeaseRevokeRequest.newBuilder().setID(lease)).build();
+        return InternalRaftRequest.newBuilder()
+                .setLeaseRevoke(LeaseRevokeRequest.newBuilder().setID(lease))
+                .build();
     }
 
     static InternalRaftRequest noSpace(boolean raised) {
-        AlarmRequest.AlarmAction action = raised ? AlarmRequest.AlarmAction.ACTIVATE : AlarmRequest.AlarmAction.DEACTIVATE;
-        return InternalRaftRequest.newBuilder().setAlarm(AlarmRequest.newBuilder().setMemberID(1).setAlarm(AlarmType.NOSPACE).setAction(action)).build();
+        AlarmRequest.AlarmAction action =
+                raised ? AlarmRequest.AlarmAction.ACTIVATE : AlarmRequest.AlarmAction.DEACTIVATE;
+        return InternalRaftRequest.newBuilder()
+                .setAlarm(
+                        AlarmRequest.newBuilder()
+                                .setMemberID(1)
+                                .setAlarm(AlarmType.NOSPACE)
+                                .setAction(action))
+                .build();
     }
 }

@@ -67,7 +67,12 @@ class SalvagedPagesTest {
 
     @Test
     void aHealthyInlineBucketHasNoMarks() throws IOException {
-        member.apply(Requests.grant(7), put("a", "1"), put("b", "2", 7), delete("a", ""), Requests.noSpace(true));
+        member.apply(
+                Requests.grant(7),
+                put("a", "1"),
+                put("b", "2", 7),
+                delete("a", ""),
+                Requests.noSpace(true));
         SalvagedStore store = member.salvage(member.bytes(), null);
         assertThat(history(store, "a")).containsExactly("2 1 TREE", "4 deleted TREE");
         assertThat(keys(store)).containsExactly("b");
@@ -104,7 +109,8 @@ class SalvagedPagesTest {
     @Test
     void thePageSizeIsFoundWithoutMetaPages() throws IOException {
         for (int size : new int[] {PAGE, 4 * PAGE}) {
-            try (ExampleMember other = new ExampleMember(Files.createDirectory(dir.resolve("of" + size)), size)) {
+            try (ExampleMember other =
+                    new ExampleMember(Files.createDirectory(dir.resolve("of" + size)), size)) {
                 byte[] file = fill(other);
                 Arrays.fill(file, 0, 2 * size, (byte) 0);
                 SalvagedStore store = other.salvage(file, null);
@@ -137,7 +143,9 @@ class SalvagedPagesTest {
 
     @Test
     void aValueWithAZeroedOverflowPageIsUncertain() throws IOException {
-        member.apply(put("big", "v " + "x".repeat(9000) + "middle" + "x".repeat(9000)), put("next", "1"));
+        member.apply(
+                put("big", "v " + "x".repeat(9000) + "middle" + "x".repeat(9000)),
+                put("next", "1"));
         byte[] file = member.bytes();
         zeroPageOf(file, "middle");
         SalvagedStore store = member.salvage(file, null);
@@ -148,14 +156,16 @@ class SalvagedPagesTest {
 
     @Test
     void aCompactedValueIsOnlyHistoryAndIsLostWithItsOverflow() throws IOException {
-        member.apply(put("small", "1"), put("big", "v " + "x".repeat(20_000) + "middle" + "x".repeat(9000)));
+        member.apply(
+                put("small", "1"),
+                put("big", "v " + "x".repeat(20_000) + "middle" + "x".repeat(9000)));
         byte[] old = member.bytes();
         member.apply(delete("a", "z"), put("z", "1"));
-        member.compact();
-        byte[] file = withFreeLeaf(member.defragmented(), old, "small");
+        byte[] file = withFreeLeaf(member.withoutHistory(), old, "small");
         SalvagedStore store = member.salvage(file, null);
         assertThat(keys(store)).containsExactly("z");
-        assertThat(history(store, "big")).containsExactly("3 v FREE_PAGE outdated?", "~ deleted INFERRED");
+        assertThat(history(store, "big"))
+                .containsExactly("3 v FREE_PAGE outdated?", "~ deleted INFERRED");
         assertThat(store.get("big", 4)).isNotNull();
 
         int reused = find(file, "middle") / PAGE;
@@ -170,30 +180,37 @@ class SalvagedPagesTest {
         int from = find(other, text) / PAGE * PAGE;
         int size = (numbers(other).getInt(from + 12) + 1) * PAGE;
         byte[] longer = Arrays.copyOf(file, file.length + size);
-        numbers(longer).put(file.length, other, from, size).putLong(file.length, file.length / PAGE);
+        numbers(longer)
+                .put(file.length, other, from, size)
+                .putLong(file.length, file.length / PAGE);
         return longer;
     }
 
     @Test
     void aDatabaseInsideAValueIsOnlyAValue() throws IOException {
-        try (ExampleMember inner = new ExampleMember(Files.createDirectory(dir.resolve("in")), PAGE)) {
+        try (ExampleMember inner =
+                new ExampleMember(Files.createDirectory(dir.resolve("in")), PAGE)) {
             byte[] pages = fill(inner);
             member.apply(put("backup", "x".repeat(pages.length + 9 * PAGE)));
             byte[] file = member.bytes();
             int from = (find(file, "backup") / PAGE + 1) * PAGE;
             System.arraycopy(pages, from, file, from, pages.length - from);
-            assertThat(member.salvage(file, null).report().values()).isEqualTo(Map.of(Origin.TREE, 1L));
+            assertThat(member.salvage(file, null).report().values())
+                    .isEqualTo(Map.of(Origin.TREE, 1L));
         }
     }
 
     @Test
     void pagesOfAnotherHistoryNeverShowAsLive() throws IOException {
-        try (ExampleMember other = new ExampleMember(Files.createDirectory(dir.resolve("o")), PAGE)) {
+        try (ExampleMember other =
+                new ExampleMember(Files.createDirectory(dir.resolve("o")), PAGE)) {
             byte[] later = fill(other);
             member.apply(put("a", "1"));
-            SalvagedStore store = member.salvage(withFreeLeaf(member.bytes(), later, "key-50"), null);
+            SalvagedStore store =
+                    member.salvage(withFreeLeaf(member.bytes(), later, "key-50"), null);
             assertThat(keys(store)).containsExactly("a");
-            assertThat(history(store, "key-50")).containsExactly("50 v UNREACHABLE_PAGE OTHER_HISTORY");
+            assertThat(history(store, "key-50"))
+                    .containsExactly("50 v UNREACHABLE_PAGE OTHER_HISTORY");
 
             byte[] bumped = Revision.encode(1_000_000_000);
             member.backend.put(Bucket.KEY, bumped, new byte[0]);

@@ -60,25 +60,47 @@ class SalvagedWalTest {
         member.apply(when("a", 2, put("a", "updated")), when("a", 2, put("a", "conflict")));
         member.apply(noSpace(true), put("a", "full"), delete("a", "b"), noSpace(false));
         member.apply(put("a", "unleased", 7), grant(7), put("a", "leased", 7), revoke(7));
-        member.apply(touch("a"), when("b", 0, when("a", 5, put("a", "then"), put("a", "else"))), touch("a"));
+        member.apply(
+                touch("a"),
+                when("b", 0, when("a", 5, put("a", "then"), put("a", "else"))),
+                touch("a"));
         SalvagedStore store = member.salvage(null, member.wal(0));
-        assertThat(history(store, "a")).containsExactly("2 created WAL", "3 updated WAL", "4 deleted WAL", "5 leased WAL", "6 deleted WAL", "7 else WAL", "8 else WAL");
+        assertThat(history(store, "a"))
+                .containsExactly(
+                        "2 created WAL",
+                        "3 updated WAL",
+                        "4 deleted WAL",
+                        "5 leased WAL",
+                        "6 deleted WAL",
+                        "7 else WAL",
+                        "8 else WAL");
         assertThat(store.position().revision()).isEqualTo(member.store.revision());
     }
 
     @Test
     void replacedEntriesAreLeftOutAndUncommittedOnesAreUncertain() throws IOException {
-        Path folder = member.wal(wal -> {
-            wal.save(new HardState(2, 0, 1), List.of(entry(2, 1, put("a", "1")), entry(2, 2, put("b", "replaced"))));
-            wal.save(new HardState(3, 0, 2), List.of(entry(3, 2, put("b", "winner")), entry(3, 3, put("c", "1")), entry(3, 4, delete("a", ""))));
-        });
+        Path folder =
+                member.wal(wal -> {
+                    wal.save(
+                            new HardState(2, 0, 1),
+                            List.of(entry(2, 1, put("a", "1")), entry(2, 2, put("b", "replaced"))));
+                    wal.save(
+                            new HardState(3, 0, 2),
+                            List.of(
+                                    entry(3, 2, put("b", "winner")),
+                                    entry(3, 3, put("c", "1")),
+                                    entry(3, 4, delete("a", ""))));
+                });
         try (SalvagedStore store = member.salvage(null, folder)) {
             assertThat(history(store, "a")).containsExactly("2 1 WAL deleted?");
             assertThat(history(store, "b")).containsExactly("3 winner WAL");
             assertThat(history(store, "c")).containsExactly("~ 1 WAL UNCOMMITTED");
         }
         damage(folder, "winner");
-        assertThat(history(member.salvage(null, folder), "b")).singleElement().asString().startsWith("~ replaced WAL UNCOMMITTED");
+        assertThat(history(member.salvage(null, folder), "b"))
+                .singleElement()
+                .asString()
+                .startsWith("~ replaced WAL UNCOMMITTED");
     }
 
     @Test
@@ -96,13 +118,23 @@ class SalvagedWalTest {
         member.remove("shop");
         member.remove("old");
         heartbeats();
-        member.compact();
-        SalvagedStore both = member.salvage(member.defragmented(), member.wal(5));
+        SalvagedStore both = member.salvage(member.withoutHistory(), member.wal(5));
         for (SalvagedStore store : List.of(both, member.salvage(null, member.wal(5)))) {
-            assertThat(history(store, "shop")).containsExactly("20 created WAL", "21 updated WAL", "23 deleted WAL");
+            assertThat(history(store, "shop"))
+                    .containsExactly("20 created WAL", "21 updated WAL", "23 deleted WAL");
             assertThat(history(store, "old")).containsExactly("22 2 WAL", "24 deleted WAL");
         }
         assertThat(history(both, "kept")).containsExactly("3 1 TREE");
+    }
+
+    @Test
+    void anchorsReachBackToAWriteThatCannotHaveFailed() throws IOException {
+        member.apply(put("purged", "1"), put("plain", "1"));
+        IntStream.range(0, 30).forEach(i -> member.save("shop" + i, "created"));
+        IntStream.range(0, 30).forEach(i -> member.remove("shop" + i));
+        heartbeats();
+        SalvagedStore store = member.salvage(member.withoutHistory(), member.wal(1));
+        assertThat(history(store, "shop0")).containsExactly("4 created WAL", "34 deleted WAL");
     }
 
     @Test
@@ -110,23 +142,32 @@ class SalvagedWalTest {
         member.save("a", "1");
         member.apply(when("a", 0, put("a", "exists")));
         member.remove("a");
-        assertThat(history(member.salvage(null, member.wal(1)), "a")).containsExactly("~ exists WAL UNDECIDED deleted?");
+        assertThat(history(member.salvage(null, member.wal(1)), "a"))
+                .containsExactly("~ exists WAL UNDECIDED deleted?");
     }
 
     @Test
     void aWalAfterARestoreDoesNotBeginEmpty() throws IOException {
-        Path folder = member.wal(wal -> {
-            wal.save(new HardState(1, 0, 1), List.of(entry(1, 1, grant(1))));
-            wal.saveSnapshot(new WalSnapshot(1, 1, ConfState.EMPTY));
-            wal.save(new HardState(2, 0, 2), List.of(entry(2, 2, when("a", 0, put("a", "1")))));
-        });
+        Path folder =
+                member.wal(wal -> {
+                    wal.save(new HardState(1, 0, 1), List.of(entry(1, 1, grant(1))));
+                    wal.saveSnapshot(new WalSnapshot(1, 1, ConfState.EMPTY));
+                    wal.save(
+                            new HardState(2, 0, 2),
+                            List.of(entry(2, 2, when("a", 0, put("a", "1")))));
+                });
         assertThat(history(member.salvage(null, folder), "a")).containsExactly("~ 1 WAL UNDECIDED");
     }
 
     @Test
     void aPutThatMayHaveLackedPermissionIsUncertain() throws IOException {
-        member.apply(InternalRaftRequest.newBuilder().setAuthEnable(AuthEnableRequest.getDefaultInstance()).build(), put("a", "1"));
-        assertThat(history(member.salvage(null, member.wal(0)), "a")).containsExactly("~ 1 WAL UNDECIDED");
+        member.apply(
+                InternalRaftRequest.newBuilder()
+                        .setAuthEnable(AuthEnableRequest.getDefaultInstance())
+                        .build(),
+                put("a", "1"));
+        assertThat(history(member.salvage(null, member.wal(0)), "a"))
+                .containsExactly("~ 1 WAL UNDECIDED");
     }
 
     @Test
@@ -137,7 +178,8 @@ class SalvagedWalTest {
         SalvagedStore store = member.salvage(copy, member.wal(3));
         assertThat(history(store, "a")).containsExactly("2 1 TREE", "4 deleted WAL");
         assertThat(history(store, "b")).containsExactly("3 1 TREE", "5 2 WAL");
-        assertThat(history(member.salvage(copy, member.wal(4)), "a")).containsExactly("2 1 TREE outdated? deleted?");
+        assertThat(history(member.salvage(copy, member.wal(4)), "a"))
+                .containsExactly("2 1 TREE outdated? deleted?");
     }
 
     @Test
@@ -157,7 +199,11 @@ class SalvagedWalTest {
         assertThat(history(store, "c")).containsExactly("42 1 WAL");
         assertThat(store.report().unreadableWalBytes()).isBetween(1L, 100L);
 
-        store = member.salvage(List.of(new SalvagedStore.Member(null, wal), new SalvagedStore.Member(null, member.wal(1))));
+        store =
+                member.salvage(
+                        List.of(
+                                new SalvagedStore.Member(null, wal),
+                                new SalvagedStore.Member(null, member.wal(1))));
         assertThat(history(store, "a")).containsExactly("2 1 WAL");
         assertThat(history(store, "b")).containsExactly("3 damaged WAL");
     }
@@ -165,7 +211,14 @@ class SalvagedWalTest {
     @Test
     void theWalOfAnotherClusterChangesNothing() throws IOException {
         member.apply(put("a", "1"), put("b", "1"));
-        Path folder = member.wal(wal -> wal.save(new HardState(2, 0, 3), List.of(entry(2, 1, put("x", "1")), entry(2, 2, put("y", "1")), entry(2, 3, delete("a", "")))));
+        Path folder =
+                member.wal(wal ->
+                        wal.save(
+                                new HardState(2, 0, 3),
+                                List.of(
+                                        entry(2, 1, put("x", "1")),
+                                        entry(2, 2, put("y", "1")),
+                                        entry(2, 3, delete("a", "")))));
         SalvagedStore store = member.salvage(member.bytes(), folder);
         assertThat(history(store, "a")).containsExactly("2 1 TREE");
         assertThat(store.get("x", 0)).isNull();

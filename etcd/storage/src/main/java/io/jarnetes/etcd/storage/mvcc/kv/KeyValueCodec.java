@@ -114,7 +114,8 @@ public final class KeyValueCodec {
 
     /** Whether a pair has only the bytes that etcd writes, and no unknown or repeated fields. */
     public static boolean isExact(StoredKeyValue kv) {
-        int size = fieldSize((int) kv.key().byteSize())
+        int size =
+                fieldSize((int) kv.key().byteSize())
                         + numberSize(kv.createRevision())
                         + numberSize(kv.modRevision())
                         + numberSize(kv.version())
