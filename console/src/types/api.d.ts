@@ -4,6 +4,16 @@ declare namespace Api {
     source: { kind: "up" | "etcd" | "snapshot"; name: string };
     readOnly: boolean;
     command: string;
+    salvage: string[];
+  }
+  interface Marks {
+    source: string;
+    revisionKnown: boolean;
+    versionKnown: boolean;
+    uncertain: boolean;
+    reason: string;
+    mayBeOutdated: boolean;
+    mayBeDeleted: boolean;
   }
   interface Finding extends Commands {
     cause: string;
@@ -32,6 +42,7 @@ declare namespace Api {
     revision: number;
     deleted: boolean;
     leased: boolean;
+    salvage: Marks | null;
   }
   interface Tree extends Commands {
     count: number;
@@ -54,6 +65,7 @@ declare namespace Api {
     created: number;
     version: number;
     deletedAt: number | null;
+    salvage: Marks | null;
     bytes: number;
     format: "JSON" | "protobuf" | "text" | "binary" | "unknown";
     encryption: { provider: string; keyName: string } | null;
@@ -94,6 +106,7 @@ declare namespace Api {
     changed: string[];
     note: string | null;
     noise: boolean;
+    salvage: Marks | null;
   }
   interface Ripple extends Commands {
     writes: Write[];

@@ -1,3 +1,4 @@
+import assert from "node:assert/strict";
 import { scenariosIn } from "./support/scenario.js";
 
 /** @param {import("./support/workshop.js").Workshop} workshop */
@@ -47,5 +48,23 @@ export function standalone(workshop) {
     await guest.visit("raft");
     await guest.see(".empty", "A snapshot has no members");
     await stop();
+  });
+
+  scenario("A salvaged snapshot has its doubts marked, also for kubectl", async (openGuest) => {
+    await cluster.put("on-a-lost-page", "1");
+    await cluster.shell(`ETCDCTL_ENDPOINTS=\${ETCDCTL_ENDPOINTS%%,*} etcdctl snapshot save bad.db
+      for at in $(grep -abo on-a-lost-page bad.db | cut -d: -f1); do
+        dd if=/dev/zero of=bad.db bs=4096 seek=$((at / 4096)) count=1 conv=notrunc
+      done`);
+    const { address, stop } = await cluster.serve("console", "--snapshot", "bad.db", "--salvage");
+    const guest = await openGuest(browser, `${address}#/registry?key=/registry/namespaces/default`);
+    await guest.click(".notice summary");
+    await guest.see(".notice", /Unreadable: [1-9]/);
+    await guest.see(".tree .badge", "may be outdated");
+    await guest.see(".panel-head .badge", "may have been deleted");
+    await guest.see(".command-bar", "--snapshot=bad.db --salvage");
+    await stop();
+    const kubectl = await cluster.shell("jarnetes open bad.db --salvage -- kubectl get ns 2>&1");
+    assert.match(kubectl, /Warning: \d+ salvaged namespaces marked "may be outdated"/);
   });
 }

@@ -51,11 +51,17 @@ public record Source(
                 etcdctlFlags);
     }
 
-    public static Source snapshot(String file, StoreReader store, StoredValues values) {
-        return new Source(SNAPSHOT, file, store, values, List.of(), List.of());
+    /**
+     * @param registryFlags empty if no command can read the backup again
+     */
+    public static Source snapshot(
+            String file, StoreReader store, StoredValues values, List<String> registryFlags) {
+        return new Source(SNAPSHOT, file, store, values, registryFlags, List.of());
     }
 
     Commands commands(String program) {
-        return new Commands(kind.equals(SNAPSHOT) ? "" : program, registryFlags, etcdctlFlags);
+        return kind.equals(SNAPSHOT)
+                ? new Commands(registryFlags.isEmpty() ? "" : program, registryFlags, null)
+                : new Commands(program, registryFlags, etcdctlFlags);
     }
 }

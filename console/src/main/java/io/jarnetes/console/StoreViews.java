@@ -13,8 +13,11 @@ import io.jarnetes.console.store.Follower;
 import io.jarnetes.console.store.Mirror;
 import io.jarnetes.console.store.State;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.inspect.salvage.ReportText;
+import io.jarnetes.inspect.salvage.SalvagedStore;
 import io.jarnetes.inspect.writes.Describer;
 import io.jarnetes.inspect.writes.Requests;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +29,11 @@ public final class StoreViews implements Feature {
     private final Describer describer;
     private final Follower follower;
 
-    record Info(Map<String, String> source, boolean readOnly, String command) {}
+    /**
+     * @param salvage the report of {@code --salvage}; empty without that flag
+     */
+    record Info(
+            Map<String, String> source, boolean readOnly, String command, List<String> salvage) {}
 
     /** Starts to read the store, in the background. */
     public StoreViews(Source source, ConsoleConfig config, Requests requests) {
@@ -43,7 +50,10 @@ public final class StoreViews implements Feature {
                 new Info(
                         Map.of("kind", source.kind(), "name", source.name()),
                         config.readOnly(),
-                        config.command());
+                        config.command(),
+                        source.store() instanceof SalvagedStore salvaged
+                                ? ReportText.of(salvaged)
+                                : List.of());
         routes.get("/api/info", _ -> info);
         routes.get("/api/state", _ -> mirror.state());
         routes.events("state", StateFeed::new);

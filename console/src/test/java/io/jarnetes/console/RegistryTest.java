@@ -5,14 +5,17 @@ import static io.jarnetes.console.TestEtcd.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
+import io.jarnetes.base.Invocation;
 import io.jarnetes.etcd.client.kv.Op;
 import io.jarnetes.etcd.ctl.reader.SnapshotReader;
+import io.jarnetes.inspect.backup.Backup;
 import io.jarnetes.tests.support.TestPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -73,15 +76,30 @@ class RegistryTest {
         Path file = dir.resolve("snapshot");
         etcd.save(file);
         byte[] saved = Files.readAllBytes(file);
+        Invocation invocation =
+                new Invocation(
+                        List.of(), Map.of(), System.out, System.err, new CompletableFuture<>());
         try (Tab later = Tab.of(false, etcd.url);
+                Backup copy =
+                        Backup.open(
+                                Files.write(dir.resolve("copy"), saved),
+                                null,
+                                Backup.Damage.SALVAGE,
+                                invocation);
+                Tab salvaged =
+                        Tab.of(
+                                false,
+                                Source.snapshot(
+                                        "copy", copy.store(), StoredValues.inClear(), List.of()));
                 Tab snapshot =
                         Tab.of(
                                 false,
                                 Source.snapshot(
                                         "file",
                                         SnapshotReader.open(file),
-                                        StoredValues.inClear()))) {
-            for (Tab each : List.of(tab, later, snapshot)) {
+                                        StoredValues.inClear(),
+                                        List.of("--snapshot=file")))) {
+            for (Tab each : List.of(tab, later, snapshot, salvaged)) {
                 each.seen(last);
                 assertThat(tree(each)).contains("/past/ 3");
                 assertThat(tree(each, "prefix", "/past/")).containsExactly("a 1", "a/ 2");
@@ -105,6 +123,8 @@ class RegistryTest {
                 assertThat(each.get("ripple", "from", first).at("/writes/0/time").isNumber())
                         .isEqualTo(each.equals(tab));
             }
+            assertThat(salvaged.get(OBJECT, "key", "/past/b/1").at("/salvage/source").asString())
+                    .isEqualTo("database");
             assertThat(snapshot.get(TREE).required("commands")).isEmpty();
         }
         assertThat(file).hasBinaryContent(saved);

@@ -9,11 +9,13 @@ import io.jarnetes.console.store.State;
 import io.jarnetes.etcd.ctl.reader.KeyChange;
 import io.jarnetes.etcd.ctl.reader.Pair;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.inspect.salvage.SalvagedStore;
 import io.jarnetes.inspect.values.KeyText;
 import io.jarnetes.inspect.writes.Describer;
 import io.jarnetes.inspect.writes.Write;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** The writes of one key that etcd still has: the journal's, and earlier ones read one by one. */
 public record HistoryRoute(StoreReader store, Mirror mirror, Describer describer, Commands commands)
@@ -50,7 +52,11 @@ public record HistoryRoute(StoreReader store, Mirror mirror, Describer describer
             }
             unread = write.revision() - 1;
         }
-        addEarlier(key, unread, Math.max(1, compacted), writes);
+        if (store instanceof SalvagedStore) {
+            addSalvaged(key, unread, writes);
+        } else {
+            addEarlier(key, unread, Math.max(1, compacted), writes);
+        }
         if (writes.isEmpty()) {
             throw Reads.missing(key, 0);
         }
@@ -60,6 +66,20 @@ public record HistoryRoute(StoreReader store, Mirror mirror, Describer describer
                 compacted,
                 writes.getLast().event().equals("created"),
                 commands.history(key, Math.max(1, compacted)));
+    }
+
+    /** A salvaged store lists a key's writes cheaply, also those before a deletion. */
+    private void addSalvaged(String key, long revision, List<Write> writes) {
+        List<Pair> all = new ArrayList<>();
+        store.history(key, pair -> all.add(pair.withoutValue()));
+        for (Pair pair : all.reversed()) {
+            if (pair.revision() <= revision && writes.size() < MAX_WRITES) {
+                Pair after = Objects.requireNonNullElse(store.get(key, pair.revision()), pair);
+                writes.add(
+                        describer.describe(
+                                new KeyChange(store.get(key, pair.revision() - 1), after), null));
+            }
+        }
     }
 
     private void addEarlier(String key, long revision, long oldest, List<Write> writes) {

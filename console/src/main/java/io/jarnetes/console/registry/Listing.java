@@ -1,10 +1,13 @@
 package io.jarnetes.console.registry;
 
 import io.jarnetes.etcd.ctl.reader.Pair;
+import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.inspect.salvage.Marks;
 import io.jarnetes.inspect.values.KeyText;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Folds keys, given in any order, into one page of one level of the tree. */
 final class Listing {
@@ -31,11 +34,13 @@ final class Listing {
             int count,
             long revision,
             boolean deleted,
-            boolean leased) {}
+            boolean leased,
+            @Nullable Marks salvage) {}
 
     private static final class Child {
         boolean folder;
         boolean leased;
+        @Nullable Pair pair;
         int count;
         long revision;
     }
@@ -67,6 +72,7 @@ final class Listing {
         Child child = children.computeIfAbsent(key, _ -> new Child());
         child.folder = slash >= 0;
         child.leased = slash < 0 && pair.lease() != 0;
+        child.pair = slash < 0 ? pair : null;
         child.count += live;
         child.revision = Math.max(child.revision, pair.revision());
         if (children.size() > limit + 1) {
@@ -95,14 +101,14 @@ final class Listing {
         return children.size() > limit;
     }
 
-    List<Entry> entries() {
+    List<Entry> entries(StoreReader store) {
         return children.entrySet().stream()
                 .limit(limit)
-                .map(each -> entry(each.getKey(), each.getValue()))
+                .map(each -> entry(each.getKey(), each.getValue(), store))
                 .toList();
     }
 
-    private Entry entry(String key, Child child) {
+    private Entry entry(String key, Child child, StoreReader store) {
         String name = key.equals(prefix) ? key : key.substring(prefix.length());
         return new Entry(
                 KeyText.of(name),
@@ -111,6 +117,7 @@ final class Listing {
                 child.count,
                 child.revision,
                 child.count == 0,
-                child.leased);
+                child.leased,
+                Marks.of(store, child.pair));
     }
 }

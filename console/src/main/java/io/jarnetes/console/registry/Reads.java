@@ -43,7 +43,8 @@ final class Reads {
 
     static ConsoleException compacted() {
         return new ConsoleException(
-                Code.COMPACTED, "that revision was compacted: choose a later one");
+                Code.COMPACTED,
+                "that revision was compacted: choose a later one, or open etcd's files with --salvage");
     }
 
     static ConsoleException missing(String key, long revision) {

@@ -10,6 +10,7 @@ import io.jarnetes.console.store.Mirror;
 import io.jarnetes.console.store.State;
 import io.jarnetes.etcd.ctl.reader.Pair;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.inspect.salvage.SalvagedStore;
 import io.jarnetes.inspect.values.KeyText;
 import java.util.List;
 import java.util.Locale;
@@ -55,10 +56,12 @@ public record TreeRoute(StoreReader store, Mirror mirror, Commands commands) imp
         } else {
             known.forEach(listing::add);
         }
-        if (call.flag("deleted")) {
+        if (call.flag("deleted") && store instanceof SalvagedStore salvaged) {
+            salvaged.deletions(prefix, revision, listing::add);
+        } else if (call.flag("deleted")) {
             mirror.deleted(prefix, revision).forEach(listing::add);
         }
-        List<Listing.Entry> entries = listing.entries();
+        List<Listing.Entry> entries = listing.entries(store);
         return new Tree(
                 KeyText.of(prefix),
                 revision,

@@ -8,6 +8,7 @@ import io.jarnetes.console.store.Commands;
 import io.jarnetes.console.store.Mirror;
 import io.jarnetes.etcd.ctl.reader.SnapshotReader;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.inspect.salvage.SalvagedStore;
 import io.jarnetes.inspect.usage.Usage;
 import io.jarnetes.inspect.usage.UsageMeter;
 import io.jarnetes.inspect.values.Prefixes;
@@ -91,7 +92,9 @@ public final class UsageRoute implements Feature {
         RuntimeException failed = null;
         boolean tooLarge = false;
         try {
-            tooLarge = !(store instanceof SnapshotReader) && store.size().inUse() > UNASKED_BYTES;
+            tooLarge =
+                    !(store instanceof SnapshotReader || store instanceof SalvagedStore)
+                            && store.size().inUse() > UNASKED_BYTES;
             measured = tooLarge && !asked ? null : measure(revision);
         } catch (RuntimeException e) {
             failed = e;

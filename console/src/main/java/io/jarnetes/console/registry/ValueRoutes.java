@@ -15,12 +15,15 @@ import io.jarnetes.etcd.ctl.reader.Pair;
 import io.jarnetes.etcd.ctl.reader.ReadException;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
 import io.jarnetes.etcd.ctl.reader.StoreReader.LeaseTime;
+import io.jarnetes.inspect.salvage.Marks;
+import io.jarnetes.inspect.salvage.SalvagedStore;
 import io.jarnetes.inspect.values.Difference;
 import io.jarnetes.inspect.values.KeyText;
 import io.jarnetes.inspect.values.Masks;
 import io.jarnetes.inspect.values.Ref;
 import io.jarnetes.inspect.values.Value;
 import io.jarnetes.inspect.values.ValueText;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -50,6 +53,7 @@ public record ValueRoutes(
             @Nullable Encryption encryption,
             @Nullable Ref object,
             @Nullable Lease lease,
+            @Nullable Marks salvage,
             boolean secret,
             boolean masked,
             String text,
@@ -114,6 +118,7 @@ public record ValueRoutes(
                         : null,
                 value.object() == null ? null : Ref.of(value.object()),
                 pair.lease() == 0 ? null : lease(pair.lease()),
+                Marks.of(store, pair),
                 value.secret(),
                 printer.masked(),
                 text.substring(0, Math.min(text.length(), MAX_TEXT_CHARS)),
@@ -212,13 +217,28 @@ public record ValueRoutes(
             return new Found(pair, at, null);
         }
         long now = mirror.awaitJournal(revision).revision();
-        KeyChange last = mirror.lastChange(key, revision == 0 ? now : revision);
-        long deletedAt = last != null && last.after().deleted() ? last.after().revision() : 0;
+        long deletedAt = deletion(key, revision == 0 ? now : revision);
         pair = deletedAt > compacted ? store.get(key, deletedAt - 1) : null;
         if (pair == null) {
             throw Reads.missing(key, revision);
         }
         return new Found(pair, deletedAt - 1, deletedAt);
+    }
+
+    /** When a key that is gone at this revision was deleted; 0 if that isn't known. */
+    private long deletion(String key, long revision) {
+        if (store instanceof SalvagedStore salvaged) {
+            // The deletion may be much older than the journal.
+            List<Pair> found = new ArrayList<>();
+            salvaged.deletions(key, revision, found::add);
+            return found.stream()
+                    .filter(pair -> pair.key().equals(key))
+                    .mapToLong(Pair::revision)
+                    .findAny()
+                    .orElse(0);
+        }
+        KeyChange last = mirror.lastChange(key, revision);
+        return last != null && last.after().deleted() ? last.after().revision() : 0;
     }
 
     private Lease lease(long id) {

@@ -5,17 +5,19 @@ import io.jarnetes.text.Shell;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The command lines that show the same as the page does. Keys have a char for each byte, and
  * revision 0 is the present.
  *
  * @param program how the user calls this program, already quoted; empty if no command can read the
- *     store, as with a snapshot file
+ *     store, as with a pipe
  * @param registryFlags by which {@code jarnetes registry} finds the store; never a password
- * @param etcdctlFlags the same for etcdctl
+ * @param etcdctlFlags the same for etcdctl; null for a backup, which etcdctl can't read
  */
-public record Commands(String program, List<String> registryFlags, List<String> etcdctlFlags) {
+public record Commands(
+        String program, List<String> registryFlags, @Nullable List<String> etcdctlFlags) {
 
     public List<String> keys(String prefix, long revision, List<String> searched) {
         String filters =
@@ -79,7 +81,7 @@ public record Commands(String program, List<String> registryFlags, List<String> 
     private Stream<String> etcdctl(String verb, String key, String rest) {
         boolean likeFlag = key.startsWith("-");
         // No argument can hold a zero byte. After "--", `watch` expects a program to run.
-        if (program.isEmpty() || key.contains("\0") || (likeFlag && verb.startsWith("watch"))) {
+        if (etcdctlFlags == null || key.contains("\0") || (likeFlag && verb.startsWith("watch"))) {
             return Stream.of();
         }
         return Stream.of(

@@ -9,6 +9,7 @@ import io.jarnetes.etcd.ctl.reader.ReadException.Reason;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
 import io.jarnetes.etcd.ctl.reader.StoreReader.Changes;
 import io.jarnetes.etcd.ctl.reader.StoreReader.Position;
+import io.jarnetes.inspect.salvage.SalvagedStore;
 import io.jarnetes.inspect.writes.Describer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -94,6 +95,9 @@ public final class Follower implements AutoCloseable {
     /** Says what to do about a store that can't be read. */
     public static String explained(ReadException e) {
         String error = String.valueOf(e.getMessage());
+        if (error.startsWith("the database is damaged")) {
+            return error;
+        }
         boolean refused =
                 Stream.of("user name is empty", "permission denied", "authentication failed")
                         .anyMatch(error::contains);
@@ -183,6 +187,9 @@ public final class Follower implements AutoCloseable {
                                     change, change.after().revision() > loadedAt ? now : null)));
         }
         mirror.add(entries);
+        if (changes.isEmpty() && store instanceof SalvagedStore) {
+            mirror.skipLostRevisions();
+        }
     }
 
     /** Doesn't interrupt the thread, which may be reading a snapshot file. */

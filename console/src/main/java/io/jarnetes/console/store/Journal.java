@@ -76,6 +76,10 @@ final class Journal {
         }
     }
 
+    void skipTo(long revision) {
+        head = revision;
+    }
+
     /** All writes after this revision and up to {@link #head} are here. */
     long base() {
         return base;

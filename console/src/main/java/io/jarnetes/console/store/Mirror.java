@@ -72,6 +72,12 @@ public final class Mirror {
         notifyAll();
     }
 
+    /** Ends the wait for the last revisions of a salvaged store, of which no write may be left. */
+    synchronized void skipLostRevisions() {
+        journal.skipTo(revision);
+        notifyAll();
+    }
+
     synchronized void report(String newStatus, @Nullable String why) {
         status = newStatus;
         message = why;

@@ -21,7 +21,7 @@ class JournalTest {
                             new KeyChange(null, new Pair("k", value, 1, revision, revision, 0)),
                             new Write(
                                     revision, "k", "changed", null, null, null, null, author,
-                                    List.of(), null, false)));
+                                    List.of(), null, false, null)));
         }
         assertThat(journal.base()).isEqualTo(5);
         assertThat(journal.newestFirst())

@@ -18,7 +18,6 @@ import io.jarnetes.inspect.backup.Backup;
 import io.jarnetes.inspect.writes.Requests;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.cluster.EtcdAccess;
-import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
@@ -35,7 +34,7 @@ public final class ConsoleCommand extends OwnCommand {
             """
             Usage:
               jarnetes console [--endpoints URLS]
-              jarnetes console --snapshot BACKUP
+              jarnetes console --snapshot BACKUP [--salvage]
 
             Serves a web page that shows etcd's keys, their history and who writes them, and prints
             its address. It finds etcd as `jarnetes registry` does, and runs until Ctrl-C.
@@ -64,9 +63,7 @@ public final class ConsoleCommand extends OwnCommand {
         flagsOnly(words);
         if (snapshot.changed()) {
             source.refuseEtcdFlags();
-            try (Backup backup =
-                    DataDirectory.openBackup(
-                            Path.of(snapshot.get()), Backup.Damage.REFUSE, invocation)) {
+            try (Backup backup = source.open(Path.of(snapshot.get()), invocation)) {
                 StoredValues values = source.valuesOf(backup, invocation.env());
                 ConsoleConfig config = config(invocation);
                 serve(
@@ -74,7 +71,11 @@ public final class ConsoleCommand extends OwnCommand {
                         config,
                         () ->
                                 features(
-                                        Source.snapshot(snapshot.get(), backup.store(), values),
+                                        Source.snapshot(
+                                                snapshot.get(),
+                                                backup.store(),
+                                                values,
+                                                source.registryFlags(Path.of(snapshot.get()))),
                                         null,
                                         config));
             }

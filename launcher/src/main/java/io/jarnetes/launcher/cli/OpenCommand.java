@@ -20,7 +20,6 @@ import io.jarnetes.inspect.open.CopiedKeys;
 import io.jarnetes.inspect.open.LocalApi;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.cluster.EtcdAccess;
-import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
@@ -46,7 +45,7 @@ public final class OpenCommand extends OwnCommand {
     private static final String USAGE =
             """
             Usage:
-              jarnetes open BACKUP [--rev REVISION] [-- COMMAND...]
+              jarnetes open BACKUP [--rev REVISION] [--salvage] [-- COMMAND...]
               jarnetes open --rev REVISION [--data-dir DIR | --endpoints URLS] [-- COMMAND...]
 
             Serves a backup of etcd, or the past of a running cluster, through a read-only Kubernetes
@@ -134,7 +133,7 @@ public final class OpenCommand extends OwnCommand {
 
         int ofBackup(Path path) throws IOException, InterruptedException {
             source.refuseEtcdFlags("a backup");
-            try (Backup backup = DataDirectory.openBackup(path, Backup.Damage.REFUSE, invocation)) {
+            try (Backup backup = source.open(path, invocation)) {
                 StoredValues values = source.valuesOf(backup, invocation.env());
                 String name = path.toString();
                 return serve(
@@ -142,7 +141,12 @@ public final class OpenCommand extends OwnCommand {
                                 name,
                                 keys(backup.store()),
                                 values,
-                                () -> Source.snapshot(name, backup.store(), values)));
+                                () ->
+                                        Source.snapshot(
+                                                name,
+                                                backup.store(),
+                                                values,
+                                                source.registryFlags(path))));
             }
         }
 

@@ -11,7 +11,6 @@ import io.jarnetes.inspect.backup.KeyPrefix;
 import io.jarnetes.inspect.registry.Registry;
 import io.jarnetes.inspect.salvage.SalvageHint;
 import io.jarnetes.launcher.cluster.EtcdAccess;
-import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.text.UserException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -68,7 +67,7 @@ public final class Registries implements AutoCloseable {
         if (path.isEmpty()) {
             throw new UserException("the name of the backup is empty");
         }
-        Backup backup = DataDirectory.openBackup(Path.of(path), Backup.Damage.REFUSE, invocation);
+        Backup backup = source.open(Path.of(path), invocation);
         closers.add(backup::close);
         return add(backup.store(), source.valuesOf(backup, invocation.env()));
     }

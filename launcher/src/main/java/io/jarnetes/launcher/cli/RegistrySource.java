@@ -1,11 +1,15 @@
 package io.jarnetes.launcher.cli;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
+import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Load;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.etcd.ctl.client.ClientConfig;
 import io.jarnetes.etcd.ctl.client.Security;
 import io.jarnetes.inspect.backup.Backup;
+import io.jarnetes.inspect.registry.Printable;
+import io.jarnetes.inspect.salvage.ReportText;
+import io.jarnetes.inspect.salvage.SalvagedStore;
 import io.jarnetes.inspect.values.Value;
 import io.jarnetes.launcher.cluster.EtcdAccess;
 import io.jarnetes.launcher.directory.DataDirectory;
@@ -48,6 +52,7 @@ public final class RegistrySource {
     private final Flag<String> password;
     private final Flag<String> encryption;
     private final Flag<Duration> timeout;
+    private final Flag<Boolean> salvage;
 
     public RegistrySource(OwnFlags flags) {
         dataDir = flags.dataDir("The directory given to `up`.");
@@ -78,6 +83,27 @@ public final class RegistrySource {
                         "",
                         "The API server's encryption configuration, to decrypt values; not needed"
                                 + " for a data directory of `up`.");
+        salvage =
+                flags.bool(
+                        "salvage",
+                        false,
+                        "Read what is intact in a damaged backup, and look for compacted values in its"
+                                + " free pages and WAL. Doubtful values are marked.");
+    }
+
+    /** Opens a backup. With {@code --salvage}, it reports the result on standard error. */
+    public Backup open(Path path, Invocation invocation) {
+        Backup backup =
+                DataDirectory.openBackup(
+                        path,
+                        salvage.get() ? Backup.Damage.SALVAGE : Backup.Damage.REFUSE,
+                        invocation);
+        if (salvage.get() && backup.store() instanceof SalvagedStore salvaged) {
+            invocation.err().println(Printable.line("Salvaged " + path + ":"));
+            ReportText.of(salvaged)
+                    .forEach(line -> invocation.err().println("  " + Printable.line(line)));
+        }
+        return backup;
     }
 
     public static Flag<String> snapshotFlag(OwnFlags flags) {
@@ -162,6 +188,21 @@ public final class RegistrySource {
         return words;
     }
 
+    /**
+     * The flags that lead {@code jarnetes registry} to a backup; none for a pipe, which is used up.
+     */
+    public List<String> registryFlags(Path backup) {
+        if (!Files.isRegularFile(backup) && !Files.isDirectory(backup)) {
+            return List.of();
+        }
+        List<String> words = registryFlags();
+        words.addFirst("--snapshot=" + backup);
+        if (salvage.get()) {
+            words.add("--salvage");
+        }
+        return words;
+    }
+
     private static List<String> repeated(List<Flag<?>> flags) {
         return flags.stream()
                 .filter(Flag::changed)
@@ -170,6 +211,12 @@ public final class RegistrySource {
     }
 
     public EtcdAccess find(Map<String, String> env) {
+        if (salvage.get()) {
+            throw new UserException(
+                    "--salvage reads files, not a running etcd: copy a member's data directory now,"
+                            + " don't defragment, and read the copy with `jarnetes open COPY --salvage`"
+                            + " or `jarnetes registry ls --deleted --snapshot COPY --salvage`");
+        }
         if (timeout.changed() && !timeout.get().isPositive()) {
             throw new UserException("--command-timeout must be longer than 0s");
         }

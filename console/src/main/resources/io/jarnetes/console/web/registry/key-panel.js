@@ -10,6 +10,7 @@ import { Difference } from "../values/difference.js";
 import { WriteRow, authorOf } from "../values/writes.js";
 import { Code, HexDump } from "../values/code.js";
 import { useValuePane } from "../values/value-pane.js";
+import { Doubts, estimated } from "../values/salvage.js";
 
 const LEASE_MILLIS = 1000;
 
@@ -90,16 +91,20 @@ function Summary({ name, value, write }) {
       "div",
       { class: "line" },
       h("h1", { class: "grow key" }, name),
-      value.deletedAt && h(Badge, { tone: "bad" }, t("deletedAt", { revision: value.deletedAt })),
+      value.deletedAt &&
+        h(Badge, { tone: "bad" }, t("deletedAt", { revision: estimated(value.deletedAt, write) })),
+      h(Doubts, { salvage: value.salvage }),
       value.encryption &&
         h(Badge, { tone: "warn", icon: "lock" }, t("encrypted", value.encryption)),
       h(Badge, { tone: "accent" }, t(`format.${value.format}`)),
     ),
     h(Facts, {
       facts: [
-        [t("revision"), value.revision],
-        [t("createdAt"), value.created],
-        [t("version"), value.version],
+        [t("revision"), estimated(value.revision, value)],
+        [t("createdAt"), value.salvage?.versionKnown !== false && value.created],
+        [t("version"), value.salvage?.versionKnown !== false && value.version],
+        [t("salvage.source"), value.salvage?.source],
+        [t("salvage.reason"), value.salvage?.reason || null],
         [t("bytes"), formatNumber(value.bytes)],
         [t("lease"), value.lease && describeLease(value.lease)],
         [t("author"), write && h("a", { href: ripple, title: t("toRipple") }, authorOf(write))],

@@ -7,6 +7,7 @@ import { CommandLine, useCommand } from "../ui/commands.js";
 import { Badge, Toggle, keepInSight, moveByArrows } from "../ui/controls.js";
 import { Icon } from "../ui/icon.js";
 import { Empty, whenLoaded } from "../ui/states.js";
+import { Doubts } from "../values/salvage.js";
 
 /** A folder shows one page at a time, so its size doesn't matter to the browser. */
 const PAGE_KEYS = 100;
@@ -189,6 +190,7 @@ function Leaf({ entry, params }) {
       },
       h(Icon, { name: "key" }),
       h(Name, { ...entry, name: entry.name || entry.key }),
+      h(Doubts, { salvage: entry.salvage, brief: true }),
       entry.leased && h(Badge, null, t("lease")),
     ),
   );

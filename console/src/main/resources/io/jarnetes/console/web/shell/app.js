@@ -10,6 +10,7 @@ import { RaftView } from "../raft/view.js";
 import { RegistryView } from "../registry/view.js";
 import { RippleView } from "../ripple/view.js";
 import { Header, VIEW_NAMES } from "./header.js";
+import { SalvageReport } from "../values/salvage.js";
 
 /** @import { Connection } from "../core/connection.js" */
 
@@ -40,10 +41,12 @@ export function App() {
  * @param {Connection} connection
  * @param {string} view
  */
-function trouble({ phase, state }, view) {
+function trouble({ phase, info, state }, view) {
   if (phase === "offline") return h(Notice, { tone: "bad" }, t("advice.offline"));
   // Raft says so itself, and its buttons shouldn't move under the pointer.
   if (phase !== "open" || view === "raft") return null;
+  if (state?.status === "ok" && info?.salvage.length)
+    return h(SalvageReport, { lines: info.salvage });
   if (state?.status === "no-quorum") return h(Notice, { tone: "warn" }, t("advice.no-quorum"));
   return (
     state?.status === "unreachable" &&

@@ -28,5 +28,14 @@ export default /** @satisfies {Texts} */ ({
     "This value can't be decoded; look at its raw bytes. {problem}",
     "無法解碼這個值，請查看原始位元組。{problem}",
   ],
+  "salvage.report": [
+    "This data is salvaged, so keys may be missing. Doubtful values are marked.",
+    "這些資料是搶救出來的，可能缺少部分 key；有疑慮的值會加上標記。",
+  ],
+  "salvage.source": ["Source", "來源"],
+  "salvage.reason": ["Uncertain because", "不確定的原因"],
+  "salvage.uncertain": ["uncertain", "不確定"],
+  "salvage.mayBeOutdated": ["may be outdated", "可能已過時"],
+  "salvage.mayBeDeleted": ["may have been deleted", "可能已被刪除"],
   emptyValue: ["The value is empty.", "這個值是空的。"],
 });

@@ -1,6 +1,7 @@
 import { h } from "preact";
 import { t } from "../core/language.js";
 import { Icon } from "../ui/icon.js";
+import { Doubts, estimated } from "./salvage.js";
 
 /** @param {Api.Write} write one revision can write several keys */
 export function writeId(write) {
@@ -48,7 +49,7 @@ export function WriteRow({ write, href, current, children }) {
   return h(
     "a",
     { class: `row write lane-${write.author.lane}`, href, "aria-current": current },
-    h("span", { class: "number" }, write.revision),
+    h("span", { class: "number" }, estimated(write.revision, write)),
     h(Mark, { write }),
     h(
       "span",
@@ -56,6 +57,7 @@ export function WriteRow({ write, href, current, children }) {
       children,
       h("span", { class: "muted" }, " ", write.note ?? write.changed.join(", ")),
     ),
+    h(Doubts, { salvage: write.salvage, brief: true }),
     h("span", { class: "author clip" }, authorOf(write)),
   );
 }

@@ -148,6 +148,7 @@ public final class Comparison {
             deleted(key, before);
         } else if (before == null
                 && from.store() instanceof SalvagedStore
+                && after.created() > 0
                 && after.created() <= from.revision()) {
             add(after.revision(), "", "unreadable", key, "its earlier value wasn't found");
         } else if (before == null || deletions.containsKey(key)) {
@@ -174,9 +175,10 @@ public final class Comparison {
         ObjectNode object = to.registry().object(pair);
         Long deletion = deletions.get(pair.key());
         add(
-                pair.created(),
+                pair.created() == 0 ? pair.revision() : pair.created(),
                 object == null ? "" : Ref.text(object, "/metadata/creationTimestamp"),
-                event,
+                // A value from the WAL may not tell when its key was created.
+                pair.created() == 0 ? "written" : event,
                 pair.key(),
                 deletion == null
                         ? ""

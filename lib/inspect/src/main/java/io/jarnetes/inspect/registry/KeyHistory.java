@@ -60,7 +60,9 @@ public final class KeyHistory {
                     writes.add(
                             new Write(
                                     pair.revision(),
-                                    ObjectChanges.event(pair.version()),
+                                    pair.created() == 0 && !pair.deleted()
+                                            ? "written"
+                                            : ObjectChanges.event(pair.version()),
                                     by,
                                     changed,
                                     Marks.of(store, pair)));

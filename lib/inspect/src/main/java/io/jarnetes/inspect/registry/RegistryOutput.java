@@ -165,7 +165,7 @@ public final class RegistryOutput {
         boolean text = format.equals("text");
         if (text) {
             out.println("# " + KeyText.of(pair.key()));
-            out.println("# " + Printable.line(facts(pair, content)));
+            out.println("# " + Printable.line(facts(pair, content, marks)));
             if (marks != null) {
                 out.println("# " + marks.text());
             }
@@ -182,13 +182,15 @@ public final class RegistryOutput {
         }
     }
 
-    private static String facts(Pair written, Content content) {
+    private static String facts(Pair written, Content content, @Nullable Marks marks) {
         Encoding encoding = StoredValues.encoding(Objects.requireNonNull(written.value()));
-        return "revision %d, created at %d, version %d%s; %d bytes, %s%s"
+        return "revision %s%s%s; %d bytes, %s%s"
                 .formatted(
-                        written.revision(),
-                        written.created(),
-                        written.version(),
+                        Marks.revision(written.revision(), marks),
+                        Marks.lacksVersion(marks)
+                                ? ""
+                                : ", created at %d, version %d"
+                                        .formatted(written.created(), written.version()),
                         written.lease() == 0 ? "" : ", lease " + Long.toHexString(written.lease()),
                         written.valueBytes(),
                         content.format(),
@@ -292,6 +294,9 @@ public final class RegistryOutput {
             row.put("source", marks.source());
             if (row.path("revision").isNumber()) {
                 row.put("revision", Marks.revision(row.path("revision").longValue(), marks));
+            }
+            if (!marks.versionKnown()) {
+                row.put("version", "?");
             }
             if (!marks.warnings().isEmpty()) {
                 row.put("warning", String.join(", ", marks.warnings()));

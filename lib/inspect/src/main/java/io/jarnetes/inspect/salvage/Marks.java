@@ -9,11 +9,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A {@link Provenance} as users see it. The components are the fields of the JSON output.
  *
+ * @param versionKnown also stands for the revision at which the key was created
  * @param reason why the value is uncertain; empty if it isn't
  */
 public record Marks(
         String source,
         boolean revisionKnown,
+        boolean versionKnown,
         boolean uncertain,
         String reason,
         boolean mayBeOutdated,
@@ -29,6 +31,7 @@ public record Marks(
         return new Marks(
                 source(found.origin()),
                 found.revisionKnown(),
+                pair.deleted() || (found.revisionKnown() && pair.created() > 0),
                 doubt != null,
                 doubt == null ? "" : doubt.text(),
                 found.mayBeOutdated(),
@@ -50,12 +53,22 @@ public record Marks(
         return (marks == null || marks.revisionKnown ? "" : "~") + revision;
     }
 
+    public static boolean lacksVersion(@Nullable Marks marks) {
+        return marks != null && !marks.versionKnown;
+    }
+
     /** The marks of a change, which is only as certain as the value before it. */
     public Marks after(@Nullable Marks before) {
         return before == null || !before.uncertain || uncertain
                 ? this
                 : new Marks(
-                        source, revisionKnown, true, before.reason, mayBeOutdated, mayBeDeleted);
+                        source,
+                        revisionKnown,
+                        versionKnown,
+                        true,
+                        before.reason,
+                        mayBeOutdated,
+                        mayBeDeleted);
     }
 
     public List<String> warnings() {
@@ -79,7 +92,7 @@ public record Marks(
             parts.set(0, "uncertain, because " + reason);
         }
         if (!revisionKnown) {
-            parts.add("revisions and version are estimates");
+            parts.add("the revision is an estimate");
         }
         parts.addFirst("source: " + source);
         return String.join("; ", parts);

@@ -4,6 +4,7 @@ import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.etcd.ctl.reader.KeyChange;
 import io.jarnetes.etcd.ctl.reader.Pair;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.inspect.salvage.Marks;
 import io.jarnetes.inspect.values.KeyText;
 import io.jarnetes.inspect.values.ObjectChanges;
 import io.jarnetes.inspect.values.Ref;
@@ -25,10 +26,12 @@ public final class Describer {
     private static final Pattern RENEWED =
             Pattern.compile("compact_rev_key$|/[^/]+/(masterleases|peerserverleases)/");
 
+    private final StoreReader store;
     private final StoredValues values;
     private final Owners owners;
 
     public Describer(StoreReader store, StoredValues values) {
+        this.store = store;
         this.values = values;
         this.owners = new Owners(store, values);
     }
@@ -38,7 +41,12 @@ public final class Describer {
      */
     public Write describe(KeyChange change, @Nullable Long time) {
         Pair pair = change.after();
-        ObjectNode before = Value.of(change.before(), values).object();
+        // Across lost writes, a difference would be blamed on the wrong author.
+        boolean gap =
+                !pair.deleted()
+                        && Marks.of(store, change.before()) instanceof Marks marks
+                        && marks.mayBeOutdated();
+        ObjectNode before = gap ? null : Value.of(change.before(), values).object();
         ObjectNode after = Value.of(pair, values).object();
         ObjectNode object = pair.deleted() ? before : after;
         List<String> changed =
@@ -62,7 +70,8 @@ public final class Describer {
                 RENEWED.matcher(pair.key()).lookingAt()
                         || (before != null
                                 && after != null
-                                && ObjectChanges.isHeartbeat(before, after, changed)));
+                                && ObjectChanges.isHeartbeat(before, after, changed)),
+                Marks.of(store, pair));
     }
 
     private static Author author(

@@ -1,5 +1,6 @@
 package io.jarnetes.inspect.writes;
 
+import io.jarnetes.inspect.salvage.Marks;
 import io.jarnetes.inspect.values.Ref;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param owner the controlling owner, or the object that an Event is about
  * @param root the top of the chain of owners, or the object itself
  * @param noise whether it only says that somebody is still alive
+ * @param salvage null unless the store is salvaged
  */
 public record Write(
         long revision,
@@ -25,7 +27,8 @@ public record Write(
         Author author,
         List<String> changed,
         @Nullable String note,
-        boolean noise) {
+        boolean noise,
+        @Nullable Marks salvage) {
 
     /** The same write with the author that the API server has seen, if it has. */
     public Write confirmedBy(Requests requests) {
@@ -44,6 +47,7 @@ public record Write(
                         Author.of(request),
                         changed,
                         note,
-                        noise);
+                        noise,
+                        salvage);
     }
 }

@@ -48,7 +48,8 @@ class AuthorsTest {
                         Author.inferred("controllers", ""),
                         List.of(),
                         null,
-                        false);
+                        false,
+                        null);
         assertThat(guessed.confirmedBy(Requests.NONE)).isEqualTo(guessed);
         assertThat(
                         guessed.confirmedBy(_ -> new Requests.Request("admin", "kubectl/v1.34"))
