@@ -8,22 +8,40 @@ import io.jarnetes.apiserver.schema.TypeSchema;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The protobuf numbers that meant another field in a removed version than in its successor. */
+/** The protobuf numbers of versions for which the schema has none, or only those of a successor. */
 record OlderNumbers(String version) implements ProtoDecoder.Numbers {
     /**
-     * A line has the older version, a type, and the older fields from a number on. A field is a
-     * string unless its type is given.
+     * A line has versions, a type, and its fields from a number on. A field without a type has the
+     * schema's, or else is a string.
      */
     private static final String TABLE =
             """
             v1beta1 IngressBackend 1 serviceName servicePort:INT_OR_STRING
-            v1beta1 Endpoint 7 hints:discovery.v1.EndpointHints
+            v1beta1 Endpoint 7 hints
             v1beta1 DaemonSetSpec 5 templateGeneration:INT64
             v1beta1 DeploymentSpec 8 rollbackTo:apps.v1beta1.RollbackConfig
             v1beta1 RollbackConfig 1 revision:INT64
-            v1alpha1 PolicyRule 2 attributeRestrictions apiGroups[] resources[] resourceNames[] nonResourceURLs[]
+            v1beta1 Device 2 basic:resource.v1beta1.BasicDevice
+            v1beta1 BasicDevice 1 attributes capacity consumesCounters nodeName nodeSelector allNodes \
+            taints bindsToNode bindingConditions bindingFailureConditions allowMultipleAllocations
+            v1beta1 DeviceRequest 2 deviceClassName selectors:resource.v1.DeviceSelector[] \
+            allocationMode count:INT64 adminAccess:BOOLEAN firstAvailable \
+            tolerations:resource.v1.DeviceToleration[] capacity:resource.v1.CapacityRequirements
+            v1beta1 DeviceSubRequest 7 tolerations capacity
+            v1alpha3,v1beta2 DeviceTaintRule 1 metadata spec status
+            v1alpha3,v1beta2 DeviceTaintRuleSpec 1 deviceSelector taint
+            v1alpha3,v1beta2 DeviceTaintRuleStatus 1 conditions
+            v1alpha3,v1beta2 DeviceTaintSelector 2 driver pool device
+            v1alpha2,v1beta1 LeaseCandidate 1 metadata spec
+            v1alpha2,v1beta1 LeaseCandidateSpec 1 leaseName pingTime renewTime binaryVersion \
+            emulationVersion strategy
+            v1alpha1 GroupResource 2 version resource
+            v1alpha1 StorageVersionMigrationStatus 1 conditions:storagemigration.MigrationCondition[]
+            v1alpha1 MigrationCondition 1 type status lastTransitionTime:TIME reason message
+            v1alpha1 PolicyRule 2 attributeRestrictions apiGroups resources resourceNames nonResourceURLs
             v1alpha1 Subject 2 apiVersion
             v1alpha1 RuntimeClass 2 spec:node.v1alpha1.RuntimeClassSpec
             v1alpha1 RuntimeClassSpec 1 runtimeHandler overhead:node.v1.Overhead \
@@ -48,27 +66,35 @@ record OlderNumbers(String version) implements ProtoDecoder.Numbers {
 
     private record Place(String version, String type, int number) {}
 
-    private static final Map<Place, FieldSchema> FIELDS = read();
+    private static final Map<Place, String> FIELDS = read();
 
     @Override
     public @Nullable FieldSchema field(TypeSchema type, int number) {
-        FieldSchema older = FIELDS.get(new Place(version, type.goName(), number));
-        return older == null ? type.numbered(number) : older;
+        String older = FIELDS.get(new Place(version, type.goName(), number));
+        return older == null
+                ? type.numbered(number)
+                : Objects.requireNonNullElseGet(type.field(older), () -> parse(older));
     }
 
-    /** A type without a successor has all its fields in the table. */
+    /** A type without numbers has those of v1, or else all its fields are in the table. */
     @Override
     public TypeSchema message(Schema schema, String name) {
-        return schema.type(name).orElseGet(() -> TypeSchema.custom(name, false, List.of()));
+        return schema.type(name)
+                .filter(TypeSchema::protobuf)
+                .or(() -> schema.type(name.replace(version, "v1")))
+                .or(() -> schema.type(name))
+                .orElseGet(() -> TypeSchema.custom(name, false, List.of()));
     }
 
-    private static Map<Place, FieldSchema> read() {
-        Map<Place, FieldSchema> fields = new HashMap<>();
+    private static Map<Place, String> read() {
+        Map<Place, String> fields = new HashMap<>();
         for (String line : TABLE.lines().toList()) {
             String[] words = line.split(" ", -1);
             int number = Integer.parseInt(words[2]);
             for (int i = 3; i < words.length; i++) {
-                fields.put(new Place(words[0], words[1], number++), parse(words[i]));
+                for (String version : words[0].split(",", -1)) {
+                    fields.put(new Place(version, words[1], number + i - 3), words[i]);
+                }
             }
         }
         return Map.copyOf(fields);

@@ -23,8 +23,11 @@ public final class StoredDecoder {
      */
     private static final Pattern KNOWN =
             Pattern.compile(
-                    "(?!resource\\.).*/(v1|v[12]beta\\d)|coordination.k8s.io/v1alpha2"
-                            + "|(admissionregistration|certificates|node|rbac|scheduling|storage)\\..*/v1alpha1");
+                    ".*/(v1|v[12]beta\\d)|coordination.k8s.io/v1alpha2"
+                            + "|(admissionregistration|certificates|node|rbac|scheduling|storage(migration)?)\\..*/v1alpha1");
+
+    /** The versions of this group differ in shape, and have a conversion of their own. */
+    private static final String DEVICES = "resource.k8s.io";
 
     private final Schema schema;
     private final SchemaCodec codec;
@@ -87,12 +90,27 @@ public final class StoredDecoder {
 
     private Stored protobuf(ProtoDecoder.Envelope envelope) throws DecodeException {
         GroupVersionKind stored = GroupVersion.parse(envelope.apiVersion()).kind(envelope.kind());
-        GroupVersionKind kind = codec.hasProtobuf(stored) ? stored : successor(stored);
-        TypeSchema type = codec.inProtobuf(kind).orElseThrow(() -> SchemaCodec.notRegistered(kind));
-        ProtoDecoder decoder =
-                kind.equals(stored)
-                        ? new ProtoDecoder(schema)
-                        : new ProtoDecoder(schema, new OlderNumbers(stored.version()));
+        TypeSchema type = codec.inProtobuf(stored).orElse(null);
+        if (type != null) {
+            return protobuf(envelope, new ProtoDecoder(schema), type, stored, stored);
+        }
+        GroupVersionKind kind = stored.group().equals(DEVICES) ? stored : successor(stored);
+        OlderNumbers numbers = new OlderNumbers(stored.version());
+        TypeSchema similar =
+                schema.type(kind)
+                        .map(own -> numbers.message(schema, own.name()))
+                        .filter(message -> numbers.field(message, 1) != null)
+                        .orElseThrow(() -> SchemaCodec.notRegistered(stored));
+        return protobuf(envelope, new ProtoDecoder(schema, numbers), similar, stored, kind);
+    }
+
+    private Stored protobuf(
+            ProtoDecoder.Envelope envelope,
+            ProtoDecoder decoder,
+            TypeSchema type,
+            GroupVersionKind stored,
+            GroupVersionKind kind)
+            throws DecodeException {
         ObjectNode tree = decoder.struct(type, envelope.raw()).put("kind", kind.kind());
         return typed(tree, stored, kind, !decoder.skipped().isEmpty());
     }

@@ -106,6 +106,47 @@ class OtherVersionsTest {
                 .put(
                         "pods/n/a",
                         stored("v1", "Pod", 2, message(10, "node-1", 999, "of a later version")))
+                .put(
+                        "horizontalpodautoscalers/n/d",
+                        stored(
+                                "autoscaling/v2beta1",
+                                "HorizontalPodAutoscaler",
+                                2,
+                                message(4, message(1, "Resource", 4, message(1, "memory", 2, 60)))))
+                .put(
+                        "roles/n/a",
+                        stored("rbac.authorization.k8s.io/v1alpha1", "Role", 2, message(4, "pods")))
+                .put(
+                        "runtimeclasses/a",
+                        stored("node.k8s.io/v1alpha1", "RuntimeClass", 2, message(1, "runc")))
+                .put(
+                        "resourceslices/a",
+                        stored(
+                                "resource.k8s.io/v1beta1",
+                                "ResourceSlice",
+                                2,
+                                message(6, message(2, message(4, "node-1")))))
+                .put(
+                        "devicetaintrules/a",
+                        stored(
+                                "resource.k8s.io/v1alpha3",
+                                "DeviceTaintRule",
+                                2,
+                                message(2, message(1, "hot"))))
+                .put(
+                        "leasecandidates/n/a",
+                        stored(
+                                "coordination.k8s.io/v1alpha2",
+                                "LeaseCandidate",
+                                2,
+                                message(4, "1.32.0")))
+                .put(
+                        "storageversionmigrations/a",
+                        stored(
+                                "storagemigration.k8s.io/v1alpha1",
+                                "StorageVersionMigration",
+                                2,
+                                message(1, message(3, "pods"))))
                 .put("secrets/n/a", CBOR)
                 .put("secrets/n/cut", Arrays.copyOf(CBOR, 50))
                 .put("podsecuritypolicy/a", stored("policy/v1beta1", "PodSecurityPolicy"))
@@ -138,6 +179,13 @@ class OtherVersionsTest {
                     apis/flowcontrol.apiserver.k8s.io/v1/prioritylevelconfigurations/a /spec/limited/nominalConcurrencyShares 30
                     apis/networking.k8s.io/v1/ipaddresses/a /spec/parentRef/name web
                     apis/certificates.k8s.io/v1beta1/clustertrustbundles/a /spec/signerName a/b
+                    apis/autoscaling/v2/namespaces/n/horizontalpodautoscalers/d /spec/metrics/0/resource/target/averageUtilization 60
+                    apis/rbac.authorization.k8s.io/v1/namespaces/n/roles/a /rules/0/resources/0 pods
+                    apis/node.k8s.io/v1/runtimeclasses/a /handler runc
+                    apis/resource.k8s.io/v1/resourceslices/a /spec/devices/0/nodeName node-1
+                    apis/resource.k8s.io/v1beta2/devicetaintrules/a /spec/taint/key hot
+                    apis/coordination.k8s.io/v1beta1/namespaces/n/leasecandidates/a /spec/binaryVersion 1.32.0
+                    apis/storagemigration.k8s.io/v1beta1/storageversionmigrations/a /spec/resource/resource pods
                     api/v1/namespaces/n/secrets/a /data/k AQID
                     api/v1/namespaces/n/secrets/a /metadata/generation 256
                     api/v1/namespaces/n/secrets/a /immutable true
