@@ -49,9 +49,9 @@ public final class OpenCommand extends OwnCommand {
               jarnetes open --rev REVISION [--data-dir DIR | --endpoints URLS] [-- COMMAND...]
 
             Serves a backup of etcd, or the past of a running cluster, through a read-only Kubernetes
-            API on loopback. BACKUP is a snapshot, also as gzip or zip (up to 16 GiB unpacked), or a
-            stopped member's db file or data directory. It is never changed, and no address in it is
-            dialled.
+            API on loopback. BACKUP is a snapshot, a folder with one, or a stopped member's db file or
+            data directory. It may be in gzip, tar or zip (up to 16 GiB unpacked), and - is standard
+            input. It is never changed, and no address in it is dialled.
 
             With a command, it runs that with KUBECONFIG set, and ends with its status:
 

@@ -16,6 +16,7 @@ import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.directory.Swap;
+import io.jarnetes.launcher.snapshot.EncryptionKeys;
 import io.jarnetes.launcher.text.UserException;
 import java.io.File;
 import java.nio.file.Files;
@@ -110,8 +111,8 @@ public final class RegistrySource {
         return flags.string(
                 "snapshot",
                 "",
-                "A backup to read instead of a running etcd: a snapshot, also as gzip or zip, or a"
-                        + " stopped member's db file or data directory.");
+                "A backup to read instead of a running etcd: a snapshot, or a stopped member's db file"
+                        + " or data directory; also in gzip, tar or zip. - is standard input.");
     }
 
     /** Whether a flag names a cluster. */
@@ -156,15 +157,20 @@ public final class RegistrySource {
 
     /**
      * The keys for a backup. The first of these counts: the flag, {@code --data-dir}, the backup's
-     * own, the default data directory, those beside the files in etcdctl's variables.
+     * own, a data directory around it, the default data directory, those beside the files in
+     * etcdctl's variables.
      */
     public StoredValues valuesOf(Backup backup, Map<String, String> env) {
         Path keys = Remembered.read(OwnFlags.directory(dataDir)).encryptionConfig();
         if (backup.source().equals(stoppedDirectory())
                 || !dataDir.changed() && backup.encryption() != null) {
             keys = backup.encryption();
-        } else if (!dataDir.changed() && !Files.isReadable(keys)) {
-            keys = beside(value(authorities, env), env.getOrDefault("KUBECONFIG", ""));
+        } else if (!dataDir.changed() && encryption.get().isEmpty()) {
+            Path usual =
+                    Files.isReadable(keys)
+                            ? keys
+                            : beside(value(authorities, env), env.getOrDefault("KUBECONFIG", ""));
+            keys = EncryptionKeys.around(backup).orElse(usual);
         }
         return EtcdAccess.decryptedBy(given(encryption, keys));
     }

@@ -5,6 +5,7 @@ import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.output.Columns;
 import io.jarnetes.etcd.ctl.text.Humanize;
 import io.jarnetes.etcd.storage.disk.Disk;
+import io.jarnetes.inspect.backup.Backup;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.directory.Swap;
@@ -37,7 +38,7 @@ public final class SnapshotCommand extends OwnCommand {
               save      writes etcd's snapshot and the keys of its Secrets into one private file,
                         from which `jarnetes up --from FILE` also starts a new cluster
               list      shows the named snapshots, and the data that restores have replaced
-              restore   also takes a snapshot of etcdctl, or the folder of a stopped member. A
+              restore   also takes a snapshot of etcdctl, and all else that `open` reads. A
                         running control plane restarts in place, and its clients list again
             """;
 
@@ -130,7 +131,10 @@ public final class SnapshotCommand extends OwnCommand {
                     "name a snapshot; `jarnetes snapshot list` shows those that have a name");
         }
         boolean isName = word.matches(NAME) && Files.exists(named(dir, word));
-        if (!isName && word.matches(NAME) && !Files.exists(Path.of(word))) {
+        if (!isName
+                && word.matches(NAME)
+                && !word.equals(Backup.STANDARD_INPUT)
+                && !Files.exists(Path.of(word))) {
             throw new UserException(
                     "there is no snapshot or file \"%s\"; `jarnetes snapshot list` shows the names"
                             .formatted(word));

@@ -5,6 +5,7 @@ import io.jarnetes.base.ServiceManager;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.base.output.Terminal;
+import io.jarnetes.inspect.backup.Backup;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.cluster.UpConsole;
 import io.jarnetes.launcher.directory.DirectoryLock;
@@ -139,7 +140,7 @@ public final class UpCommand extends OwnCommand {
             flags.string(
                     "from",
                     "",
-                    "Start a new cluster with the objects, members and nodes in this file of `jarnetes snapshot save`. It gets certificates of its own.");
+                    "Start a new cluster with the objects, members and nodes in this file of `jarnetes snapshot save`, or in any backup that `jarnetes open` reads. It gets certificates of its own.");
 
     public UpCommand() {
         super("up", USAGE);
@@ -180,7 +181,12 @@ public final class UpCommand extends OwnCommand {
         if (Detached.isThisProcess()) {
             Platform.current().leaveTerminal();
         } else if (detach.get()) {
-            int status = new Detached(dir, invocation).start();
+            int status =
+                    new Detached(dir, invocation)
+                            .start(
+                                    from.changed() && Backup.isStream(Path.of(from.get()))
+                                            ? Path.of(from.get())
+                                            : null);
             if (status == 0) {
                 printNextSteps(options, true, invocation);
             }
@@ -223,6 +229,10 @@ public final class UpCommand extends OwnCommand {
         }
         if (from.get().isEmpty()) {
             throw new UserException("--from is empty: it must name a file");
+        }
+        if (temporary.get() && List.of(Backup.STANDARD_INPUT, "/dev/stdin").contains(from.get())) {
+            throw new UserException(
+                    "--temporary ends when standard input does, so --from must name a file");
         }
         if (!OneCluster.hasData(dir)) {
             return SavedCluster.open(Path.of(from.get()), invocation);

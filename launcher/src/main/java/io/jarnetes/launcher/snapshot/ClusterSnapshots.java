@@ -108,7 +108,7 @@ public final class ClusterSnapshots {
                                         + Sentence.of(e));
             }
         }
-        return Survivors.newest(dir, lines.members(), folder, invocation.err());
+        return Survivors.newest(dir, lines.members(), folder, invocation);
     }
 
     /**

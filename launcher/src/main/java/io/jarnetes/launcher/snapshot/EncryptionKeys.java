@@ -5,6 +5,7 @@ import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.etcd.ctl.reader.Pair;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.inspect.backup.Backup;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.keys.EncryptionFiles;
 import io.jarnetes.launcher.text.UserException;
@@ -32,6 +33,27 @@ public final class EncryptionKeys {
     EncryptionKeys(Path dir, Remembered remembered) {
         this.pki = dir.resolve("pki");
         this.known = new EncryptionFiles(dir, remembered);
+    }
+
+    /**
+     * The keys for a backup that lies inside a data directory, such as a member's folder or
+     * replaced data.
+     */
+    public static Optional<Path> around(Backup backup) {
+        if (Backup.isStream(backup.source())) {
+            return Optional.empty();
+        }
+        for (Path dir = backup.source().toAbsolutePath().normalize().getParent();
+                dir != null;
+                dir = dir.getParent()) {
+            Remembered remembered = Remembered.read(dir);
+            if (remembered.exists()) {
+                EncryptionKeys keys = new EncryptionKeys(dir, remembered);
+                return keys.find(keys.lastUsed(), backup.store())
+                        .or(() -> Optional.of(keys.lastUsed()).filter(Files::isReadable));
+            }
+        }
+        return Optional.empty();
     }
 
     Path usual() {

@@ -171,6 +171,7 @@ public final class SavedCluster implements AutoCloseable {
         Optional<Path> found =
                 given == null
                         ? keys.find(own == null ? keys.usual() : own, backup.store())
+                                .or(() -> EncryptionKeys.around(backup).filter(this::isDecryptedBy))
                         : Optional.of(given).filter(this::isDecryptedBy);
         if (found.isPresent() || EncryptionKeys.decrypts(StoredValues.inClear(), backup.store())) {
             return found.orElse(null);

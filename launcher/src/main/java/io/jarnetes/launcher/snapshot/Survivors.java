@@ -1,16 +1,19 @@
 package io.jarnetes.launcher.snapshot;
 
+import io.jarnetes.base.Invocation;
 import io.jarnetes.etcd.ctl.reader.SnapshotReader;
 import io.jarnetes.etcd.server.apply.LogReplay;
 import io.jarnetes.etcd.storage.backend.Backend;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.etcd.storage.disk.DiskException;
+import io.jarnetes.inspect.InspectException;
 import io.jarnetes.inspect.TemporaryFolder;
+import io.jarnetes.inspect.backup.Backup;
 import io.jarnetes.launcher.cluster.CommandLines.Member;
 import io.jarnetes.launcher.directory.MemberData;
+import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -30,7 +33,8 @@ final class Survivors {
      *
      * @throws UserException if none has data, or it isn't clear which are the cluster
      */
-    static Path newest(Path dir, List<Member> members, TemporaryFolder temporary, PrintStream err)
+    static Path newest(
+            Path dir, List<Member> members, TemporaryFolder temporary, Invocation invocation)
             throws IOException {
         List<Member> readable = new ArrayList<>();
         List<MemberData> running = new ArrayList<>();
@@ -48,17 +52,47 @@ final class Survivors {
             readable.removeIf(member -> !matchesAny(member, running));
         }
         List<Member> agreeing = new OneCluster(dir, () -> readable).majority();
-        Member best =
+        List<Member> ordered =
                 agreeing.stream()
-                        .max(Comparator.comparingLong(member -> lastIndex(member.folder())))
-                        .orElseThrow(() ->
-                                new UserException("no member of etcd has readable data in " + dir));
+                        .sorted(Comparator.comparingLong(member -> -lastIndex(member.folder())))
+                        .toList();
+        if (ordered.isEmpty()) {
+            throw new UserException(
+                    "no member of etcd has readable data in "
+                            + dir
+                            + (members.stream().map(Member::folder).anyMatch(MemberData::hasFiles)
+                                    ? "; `jarnetes open %s --salvage` shows what is intact"
+                                            .formatted(ShellSyntax.current().quoted(dir))
+                                    : ""));
+        }
+        // The caller opens the last one, and so reports its damage.
+        Member best =
+                ordered.stream()
+                        .filter(member ->
+                                member.equals(ordered.getLast()) || opens(member, invocation))
+                        .findFirst()
+                        .orElseThrow();
         if (agreeing.size() < members.size()) {
-            err.printf(
-                    "Warning: only %s of %s members have this cluster's data; saving that of %s%n",
-                    agreeing.size(), members.size(), best.name());
+            invocation
+                    .err()
+                    .printf(
+                            "Warning: only %s of %s members have this cluster's data; saving that of %s%n",
+                            agreeing.size(), members.size(), best.name());
         }
         return best.folder();
+    }
+
+    /** Only reading all keys finds a damaged page in the middle of a database. */
+    private static boolean opens(Member member, Invocation invocation) {
+        try (Backup _ = Backup.open(member.folder(), null, invocation)) {
+            return true;
+        } catch (InspectException e) {
+            if (invocation.stop().isDone()) {
+                throw e;
+            }
+            invocation.err().printf("Warning: leaving out %s: %s%n", member.name(), e.getMessage());
+            return false;
+        }
     }
 
     private static boolean matchesAny(Member member, List<MemberData> running) {

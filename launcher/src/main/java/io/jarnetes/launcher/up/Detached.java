@@ -1,6 +1,8 @@
 package io.jarnetes.launcher.up;
 
 import io.jarnetes.base.Invocation;
+import io.jarnetes.base.output.Sentence;
+import io.jarnetes.inspect.backup.Backup;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.Logs;
 import io.jarnetes.launcher.install.JvmFlags;
@@ -9,8 +11,10 @@ import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Platform;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code up --detach}: runs the same command in a second process, with the same JVM flags, and
@@ -61,8 +66,10 @@ public final class Detached {
     /**
      * Returns 0 when the control plane is ready, 1 when it waits for a repair, and otherwise the
      * status with which it ended.
+     *
+     * @param pipe the source of {@code --from}, if only this process can read it
      */
-    public int start() throws IOException {
+    public int start(@Nullable Path pipe) throws IOException {
         if (ProcessHandle.current().pid() == 1) {
             throw new UserException(
                     "--detach would end this container; give that flag to docker instead");
@@ -73,13 +80,28 @@ public final class Detached {
             Files.write(log, new byte[0]);
         }
         try (InputStream output = Files.newInputStream(log)) {
-            Process process = builder().start();
-            process.getOutputStream().close();
+            Process process = builder(pipe != null).start();
+            if (pipe == null) {
+                process.getOutputStream().close();
+            } else {
+                Thread.ofPlatform().daemon().start(() -> feed(pipe, process));
+            }
             return follow(process, output);
         }
     }
 
-    private ProcessBuilder builder() {
+    private void feed(Path pipe, Process process) {
+        try (OutputStream out = process.getOutputStream();
+                InputStream in = Backup.stream(pipe)) {
+            in.transferTo(out);
+        } catch (FileNotFoundException e) {
+            invocation.err().println(ERROR + Sentence.of(e));
+        } catch (IOException e) {
+            // The second process reports what is wrong with the part that it got.
+        }
+    }
+
+    private ProcessBuilder builder(boolean piped) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
@@ -95,6 +117,9 @@ public final class Detached {
                         : List.of("-jar", path));
         command.add("up");
         command.addAll(invocation.args());
+        if (piped) {
+            command.add("--from=" + Backup.STANDARD_INPUT);
+        }
         ProcessBuilder builder = Platform.current().process(command);
         // The JVM has added these variables to its flags already.
         JvmFlags.OPTION_VARIABLES.forEach(builder.environment()::remove);

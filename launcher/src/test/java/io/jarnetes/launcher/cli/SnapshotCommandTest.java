@@ -19,6 +19,8 @@ import io.jarnetes.etcd.storage.backend.Backend;
 import io.jarnetes.etcd.storage.backend.BackendOptions;
 import io.jarnetes.etcd.storage.bbolt.Options;
 import io.jarnetes.etcd.storage.disk.Disk;
+import io.jarnetes.etcd.storage.lease.Lessor;
+import io.jarnetes.etcd.storage.mvcc.Mvcc;
 import io.jarnetes.etcd.storage.wal.Wal;
 import io.jarnetes.etcd.storage.wal.WalOptions;
 import io.jarnetes.etcd.storage.wal.WalSnapshot;
@@ -27,6 +29,7 @@ import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.directory.Swap;
 import io.jarnetes.launcher.snapshot.EncryptionKeys;
 import io.jarnetes.pki.PkiDirectory;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -180,6 +183,51 @@ class SnapshotCommandTest {
                 .contains("cleared the snapshot's alarm NOSPACE and CORRUPT");
         assertThat(MemberData.read(ours.resolve("etcd-1")).orElseThrow().justRestored()).isTrue();
         assertThat(du(ours)).contains("total").doesNotContain("alarm");
+    }
+
+    @Test
+    void membersAndReplacedDataFindTheKeysOfTheirDirectory() throws Exception {
+        snapshot(ours, "restore", theirs.resolve("etcd-1"));
+        assertThat(state()).isEqualTo("theirs");
+        for (Path source :
+                List.of(
+                        ours.resolve("etcd-1"),
+                        ours.resolve("etcd-1/member/snap/db"),
+                        new Swap(ours).replaced().getFirst())) {
+            assertThat(
+                            Commands.run(
+                                            new RegistryCommand(),
+                                            "get",
+                                            SECRET,
+                                            "--snapshot=" + source)
+                                    .output())
+                    .contains("kind: Secret");
+        }
+    }
+
+    @Test
+    void aMemberWithADamagedPageIsNotSaved() throws Exception {
+        try (Backend backend =
+                Backend.open(
+                        Disk.real(), plain(ours), Options.DEFAULTS, BackendOptions.defaults())) {
+            Mvcc store = Mvcc.open(backend, Lessor.open(backend, 1, System::nanoTime));
+            for (int i = 0; i < 400; i++) {
+                store.put(("key-" + i).getBytes(UTF_8), new byte[300], 0);
+            }
+            backend.commit();
+        }
+        Path three = Files.createDirectory(top.resolve("three"));
+        Files.writeString(
+                three.resolve("jarnetes.properties"), "members=3\netcd-peer-ports=1,2,3\n");
+        snapshot(three, "restore", plain(ours), "--encryption-provider-config=" + keys(ours));
+        Path database = MemberData.database(three.resolve("etcd-1"));
+        byte[] bytes = Files.readAllBytes(database);
+        int at = new String(bytes, StandardCharsets.ISO_8859_1).indexOf("key-200");
+        Arrays.fill(bytes, at - 16384, at, (byte) 0);
+        Files.write(database, bytes);
+        assertThatThrownBy(() -> du(database)).hasMessageContaining("--salvage");
+        assertThat(du(three)).contains("total");
+        assertThat(snapshot(three, "save", "rescue")).contains("saved revision");
     }
 
     private static String du(Path backup) throws Exception {

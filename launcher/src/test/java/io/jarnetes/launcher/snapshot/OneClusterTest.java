@@ -4,6 +4,7 @@ import static io.jarnetes.launcher.snapshot.Fixtures.put;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.base.Invocation;
 import io.jarnetes.etcd.ctl.etcdutl.EtcdutlProgram;
 import io.jarnetes.etcd.storage.bbolt.Db;
 import io.jarnetes.etcd.storage.bbolt.Options;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -151,7 +153,10 @@ class OneClusterTest {
         try (Db _ = Db.open(Disk.real(), locked, Options.DEFAULTS);
                 TemporaryFolder temporary = new TemporaryFolder(Map.of());
                 PrintStream warnings = new PrintStream(OutputStream.nullOutputStream())) {
-            assertThat(Survivors.newest(dir, members, temporary, warnings)).hasFileName("etcd-1");
+            Invocation invocation =
+                    new Invocation(
+                            List.of(), Map.of(), warnings, warnings, new CompletableFuture<>());
+            assertThat(Survivors.newest(dir, members, temporary, invocation)).hasFileName("etcd-1");
         }
     }
 

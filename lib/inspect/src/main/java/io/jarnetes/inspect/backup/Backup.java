@@ -15,6 +15,7 @@ import io.jarnetes.inspect.TemporaryFolder;
 import io.jarnetes.inspect.backup.Contents.Found;
 import io.jarnetes.inspect.salvage.SalvagedStore;
 import java.io.FileInputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -25,7 +26,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,14 +130,16 @@ public final class Backup implements AutoCloseable {
     }
 
     /** Opens a source that {@link #isStream}. */
-    public static void readStream(Path source, Consumer<InputStream> reader) throws IOException {
-        if (source.toString().equals(STANDARD_INPUT)) {
-            reader.accept(System.in);
-            return;
+    public static InputStream stream(Path source) throws IOException {
+        if (!source.toString().equals(STANDARD_INPUT)) {
+            return new FileInputStream(source.toFile());
         }
-        try (InputStream in = new FileInputStream(source.toFile())) {
-            reader.accept(in);
-        }
+        return new FilterInputStream(System.in) {
+            @Override
+            public void close() {
+                // The command of `open` inherits standard input.
+            }
+        };
     }
 
     /** Of the members that can be read, opens the one that knows most. */

@@ -4,6 +4,7 @@ import io.jarnetes.base.output.Sentence;
 import io.jarnetes.inspect.InspectException;
 import io.jarnetes.os.Folders;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,8 +34,8 @@ record Finder(Contents contents, Unpacker unpacker) {
         CompletableFuture<Void> read =
                 CompletableFuture.runAsync(
                         () -> {
-                            try {
-                                Backup.readStream(source, in -> unpacker.stream(name, in));
+                            try (InputStream in = Backup.stream(source)) {
+                                unpacker.stream(name, in);
                             } catch (IOException e) {
                                 throw new InspectException(Sentence.of(e), e);
                             }
