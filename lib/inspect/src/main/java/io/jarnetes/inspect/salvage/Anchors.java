@@ -2,6 +2,7 @@ package io.jarnetes.inspect.salvage;
 
 import io.jarnetes.inspect.salvage.Rows.Mark;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntBinaryOperator;
@@ -141,7 +142,7 @@ final class Anchors {
             writesUpTo[step] = writesUpTo[step - 1] + (known.wrote(step) == Truth.YES ? 1 : 0);
             if (log.guard(step) > 0 && !log.isGap(step)) {
                 known.bound(step - 1, log.guard(step), Ranges.END);
-                if (byGuard(known, step) == SEVERAL) {
+                if (!byGuard(known, step, writesUpTo)) {
                     open.set(step);
                 }
             }
@@ -149,19 +150,12 @@ final class Anchors {
         // Each anchor leaves fewer revisions to the gap before it, which may decide the next older.
         IntBinaryOperator newestFirst = (a, b) -> Long.compare(log.guard(b), log.guard(a));
         for (int step : Ids.sort(open.stream().toArray(), newestFirst, progress)) {
-            int put = byGuard(known, step);
-            if (put != SEVERAL) {
-                int at = log.step(put);
-                limitGap(
-                        known,
-                        at,
-                        log.guard(step) - writesUpTo[at - 1] + writesUpTo[gapBefore(at)]);
-            }
+            byGuard(known, step, writesUpTo);
         }
     }
 
-    /** Returns the put that this step's guard anchors, or {@link #SEVERAL}. */
-    private int byGuard(Knowledge known, int step) {
+    /** Returns whether this step's guard has anchored a put. */
+    private boolean byGuard(Knowledge known, int step, int[] writesUpTo) {
         long revision = log.guard(step);
         int put =
                 gapMayHaveWritten(known, revision, step)
@@ -170,8 +164,10 @@ final class Anchors {
         known.require(put != Rows.NONE);
         if (put != SEVERAL) {
             known.anchor(put, revision);
+            int at = log.step(put);
+            limitGap(known, at, revision - writesUpTo[at - 1] + writesUpTo[gapBefore(at)]);
         }
-        return put;
+        return put != SEVERAL;
     }
 
     /** Like {@link #putOf}, for the revision that the compare in this row names. */
@@ -246,8 +242,9 @@ final class Anchors {
     }
 
     private void limitGap(Knowledge known, int step, long laterRevision) {
-        if (!log.isGap(step)) {
-            known.bound(gapBefore(step), 1, laterRevision - 1);
+        int i = log.isGap(step) ? -1 : Arrays.binarySearch(gaps, gapBefore(step));
+        for (; i >= 0 && known.most(gaps[i]) >= laterRevision; i--) {
+            known.bound(gaps[i], 1, laterRevision - 1);
         }
     }
 

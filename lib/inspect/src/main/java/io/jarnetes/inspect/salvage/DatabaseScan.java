@@ -64,7 +64,7 @@ final class DatabaseScan {
         db.pages = file.pages() + missing;
         long unreadable = Math.max(db.unreadablePages, missing) + file.lostMetaPages();
         db.unreadablePages = Math.min(db.pages, unreadable);
-        db.size = new StoreReader.Size(fileBytes, Math.min(fileBytes, file.bytesInUse()));
+        db.size = new StoreReader.Size(file.bytes(), Math.min(file.bytes(), file.bytesInUse()));
         if (checksumWrong) {
             notes.add(
                     "The checksum is wrong. Pages have no checksums of their own, so changed"

@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
  * other more to go on. Premises that lead to a contradiction are dropped with all their results.
  */
 final class Inference {
+    /** Enough for a whole log, and to see whether the files fit together. */
+    private static final int FIRST_ROUNDS = 2;
+
     private static final int MOST_ROUNDS = 8;
 
     /** How much of the files is believed, from most to least. */
@@ -47,7 +50,7 @@ final class Inference {
         Knowledge proved = prove();
         if (fitsDatabase() && !isDecided(proved)) {
             for (Assumption assumption : Assumption.values()) {
-                Knowledge known = assumption == Assumption.NONE ? proved : attempt(assumption);
+                Knowledge known = attempt(assumption, MOST_ROUNDS);
                 if (known != null) {
                     return known;
                 }
@@ -59,7 +62,7 @@ final class Inference {
     private Knowledge prove() {
         for (Trust next : Trust.values()) {
             trust = next;
-            Knowledge known = attempt(Assumption.NONE);
+            Knowledge known = attempt(Assumption.NONE, FIRST_ROUNDS);
             if (known != null) {
                 return known;
             }
@@ -69,7 +72,10 @@ final class Inference {
 
     private boolean isDecided(Knowledge known) {
         return IntStream.range(1, log.size())
-                .allMatch(step -> known.isExact(step) || !log.isCommitted(step));
+                        .allMatch(step -> known.isExact(step) || !log.isCommitted(step))
+                && log.puts()
+                        .noneMatch(put ->
+                                known.stored(put) == Truth.MAYBE && log.isCommitted(log.step(put)));
     }
 
     /** Whether the log continues the database where that says it does. */
@@ -91,24 +97,20 @@ final class Inference {
     }
 
     /** Returns null after a contradiction. */
-    private @Nullable Knowledge attempt(Assumption assumption) {
-        boolean guards = assumption.compareTo(Assumption.UNIQUE_VALUES) < 0;
+    private @Nullable Knowledge attempt(Assumption assumption, int mostRounds) {
         try {
-            Knowledge known = premises(assumption, guards);
+            Knowledge known = premises();
             long before = -1;
-            for (int round = 0; round < MOST_ROUNDS && known.size() > before; round++) {
+            for (int round = 0;
+                    round < mostRounds
+                            && known.size() > before
+                            && (round == 0 || !isDecided(known));
+                    round++) {
                 progress.begin("Replaying the WAL, pass " + ++rounds);
                 before = known.size();
-                if (fitsDatabase()) {
-                    anchors.byPages(known, assumption == Assumption.NONE);
-                    known.linkAll();
-                }
-                if (guards) {
-                    anchors.byGuards(known);
-                    known.linkAll();
-                }
                 replay(known, (_, _, _, _) -> {});
                 known.linkAll();
+                anchor(known, assumption, round == 0);
             }
             // Without the applied index, only common values tie the log to the database.
             known.require(
@@ -121,7 +123,7 @@ final class Inference {
         }
     }
 
-    private Knowledge premises(Assumption assumption, boolean guards) {
+    private Knowledge premises() {
         Knowledge known = new Knowledge(log);
         if (beginsEmpty()) {
             known.bound(0, 1, 1);
@@ -131,9 +133,12 @@ final class Inference {
             known.bound(appliedStep(), db.revision, endKnown ? db.revision : Ranges.END);
         }
         known.linkAll();
-        if (assumption != Assumption.NONE) {
-            replay(known, (_, _, _, _) -> {});
-            known.linkAll();
+        return known;
+    }
+
+    private void anchor(Knowledge known, Assumption assumption, boolean firstRound) {
+        boolean guards = assumption.compareTo(Assumption.UNIQUE_VALUES) < 0;
+        if (firstRound && assumption != Assumption.NONE) {
             int from = assumption == Assumption.KUBERNETES_IN_SECOND_HALF ? log.size() / 2 : 0;
             anchors.limitGapsByPages(known, from);
             if (guards) {
@@ -141,7 +146,14 @@ final class Inference {
             }
             known.linkAll();
         }
-        return known;
+        if (fitsDatabase()) {
+            anchors.byPages(known, assumption == Assumption.NONE);
+            known.linkAll();
+        }
+        if (guards) {
+            anchors.byGuards(known);
+            known.linkAll();
+        }
     }
 
     Replay replay(Knowledge known, Replay.Deletions deletions) {

@@ -20,8 +20,17 @@ final class KeyStates {
     private final BitSet absent = new BitSet();
     private final Column current = new Column();
 
-    /** For a key in an unknown state, one more than a mod revision that it can't have. */
+    /** For a key in an unknown state, a mod revision that it can't have; 0 for none. */
     private final Column excluded = new Column();
+
+    /** For a key, the last step after which it existed, because that tried to create it. */
+    private final Column createdAt = new Column();
+
+    /** The only step since then that may have deleted the key; 0 for none, -1 for several. */
+    private final Column deletedAt = new Column();
+
+    /** A revocation may delete any key whose lease isn't known. */
+    private int revokedAt;
 
     private final Map<Long, Truth> leases = new HashMap<>();
     private final Map<Long, List<Integer>> attached = new HashMap<>();
@@ -40,7 +49,6 @@ final class KeyStates {
 
     void clearKeys() {
         absent.set(0, rows.keyCount());
-        attached.clear();
         allKeysKnown = true;
     }
 
@@ -50,21 +58,33 @@ final class KeyStates {
         allLeasesKnown = true;
     }
 
-    /** Takes the state of each key for which the database can't have lost a later write. */
+    /**
+     * Takes the state of each key for which the database can't have lost a later write. That also
+     * shows what became of the key's last request.
+     */
     void load(Database db) {
-        if (db.whole()) {
-            clearKeys();
-        }
+        Column newest = new Column();
         for (int row = db.firstRow; row < db.endRow; row++) {
-            if (!db.wholeFrom(rows.revision(row) + 1)) {
-                continue;
+            if (db.wholeFrom(rows.revision(row) + 1)) {
+                newest.set(rows.key(row), row);
             }
-            if (rows.is(row, Mark.DELETION)) {
-                delete(rows.key(row), Truth.YES);
-            } else {
+        }
+        for (int key = 0; key < rows.keyCount(); key++) {
+            int row = newest.getInt(key);
+            if (row == Rows.NONE ? db.whole() : rows.is(row, Mark.DELETION)) {
+                if (createdAt.get(key) > revokedAt && deletedAt.get(key) > 0) {
+                    known.learnWrote(deletedAt.getInt(key), Truth.YES);
+                }
+                delete(key, Truth.YES, -1);
+            } else if (row != Rows.NONE) {
+                int put = row(key);
+                if (put != Rows.NONE && rows.value(put).mismatch(rows.value(row)) < 0) {
+                    known.anchor(put, rows.revision(row));
+                }
                 put(row, Truth.yesOrMaybe(rows.doubt(row) == null));
             }
         }
+        allKeysKnown |= db.whole();
         if (db.settingsKnown) {
             setLeases(db.leases.keySet());
         }
@@ -93,7 +113,8 @@ final class KeyStates {
         }
     }
 
-    void delete(int key, Truth deleted) {
+    void delete(int key, Truth deleted, int step) {
+        deletedAt.set(key, deletedAt.get(key) == 0 ? step : -1);
         if (deleted == Truth.YES) {
             absent.set(key);
         }
@@ -101,8 +122,24 @@ final class KeyStates {
         excluded.set(key, 0);
     }
 
-    void exclude(int key, long revision) {
-        excluded.set(key, revision + 1);
+    /** Whether this step's request won or lost, another one with the same guard will lose. */
+    void spendGuard(int key, int step) {
+        excluded.set(key, log.guard(step));
+        if (log.guard(step) == 0) {
+            createdAt.set(key, step);
+            deletedAt.set(key, 0);
+        }
+    }
+
+    private boolean guardFails(int key, int step) {
+        long guard = log.guard(step);
+        return guard == 0
+                ? createdAt.get(key) > revokedAt && deletedAt.get(key) == 0
+                : guard == excluded.get(key) || guard > known.most(step - 1);
+    }
+
+    void mayHaveRevoked(int step) {
+        revokedAt = step;
     }
 
     /** The keys that may exist in a request's range. */
@@ -146,11 +183,7 @@ final class KeyStates {
             if (row(key) != Rows.NONE) {
                 all = all.and(holdsFor(compare, row(key)));
             } else {
-                boolean impossible =
-                        log.guard(step) >= 0
-                                && (log.guard(step) + 1 == excluded.get(key)
-                                        || log.guard(step) > known.most(step - 1));
-                all = all.and(impossible ? Truth.NO : Truth.MAYBE);
+                all = all.and(guardFails(key, step) ? Truth.NO : Truth.MAYBE);
             }
         }
         return all;

@@ -41,7 +41,7 @@ final class MemberLog implements WalSalvage.Visitor {
         for (Path segment : segments) {
             try {
                 MappedFiles.Mapped mapped = files.map(segment);
-                reader.read(mapped.file(), mapped.bytes());
+                reader.read(mapped.file(), mapped.bytes(), done[0] == segments.size() - 1);
             } catch (DiskException e) {
                 notes.add("A WAL segment can't be read: " + e.getMessage() + ".");
                 log.lost(0);

@@ -43,12 +43,7 @@ final class Placement {
         for (int row = 1; row < rows.end(); row++) {
             allowance.set(rows.key(row), allowance.get(rows.key(row)) + 2);
         }
-        long estimate = 0;
-        for (int step = 0; step < log.size(); step++) {
-            estimate += known.wrote(step) == Truth.NO ? 0 : 1;
-            estimate = Math.clamp(estimate, known.least(step), known.most(step));
-            estimates.set(step, estimate);
-        }
+        estimate();
         Replay replay = inference.replay(known, this::deletion);
         log.puts().forEach(row -> put(row, !replay.unknownValues.get(row)));
         markRevoked(replay.revoked);
@@ -59,11 +54,32 @@ final class Placement {
         return replay;
     }
 
+    /** Supposes that undecided requests succeeded, and that equal values are the same write. */
+    private void estimate() {
+        log.puts()
+                .filter(row -> known.stored(row) != Truth.NO && known.twins.get(row) != Rows.NONE)
+                .forEach(row ->
+                        estimates.set(log.step(row), rows.revision(known.twins.getInt(row))));
+        long estimate = 0;
+        for (int step = 0; step < log.size(); step++) {
+            long twin = estimates.get(step);
+            estimate =
+                    twin > 0
+                            ? Math.max(twin, estimate + (known.wrote(step) == Truth.YES ? 1 : 0))
+                            : estimate + (known.wrote(step) == Truth.NO ? 0 : 1);
+            estimate = Math.clamp(estimate, known.least(step), known.most(step));
+            estimates.set(step, estimate);
+        }
+    }
+
     private void put(int row, boolean valueKnown) {
         Truth stored = known.stored(row);
         int step = log.step(row);
         boolean exact = stored == Truth.YES && known.isExact(step);
-        boolean duplicate = !exact && known.twins.get(row) != Rows.NONE && isInDatabase(step);
+        boolean duplicate =
+                !exact
+                        && known.twins.get(row) != Rows.NONE
+                        && (stored != Truth.YES || isInDatabase(step));
         if (stored != Truth.NO && valueKnown && !duplicate) {
             placeRow(row, step, stored, exact);
         }

@@ -19,6 +19,9 @@ final class Reconciler {
     /** A deletion since then that is undecided, or that has only an estimated revision. */
     private int pending;
 
+    /** The key's latest certain value, unless a deletion has followed it. */
+    private int certain;
+
     private boolean treeHasOlder;
 
     /**
@@ -38,6 +41,7 @@ final class Reconciler {
         live = Rows.NONE;
         pending = Rows.NONE;
         treeHasOlder = false;
+        certain = Rows.NONE;
         for (int i = from; i < to; ) {
             int end = i + 1;
             while (end < to && isCopy(found[i], found[end])) {
@@ -91,12 +95,21 @@ final class Reconciler {
         } else if (deletion && rows.is(row, Mark.ESTIMATED)) {
             // A tombstone with the true revision may follow.
             pending = pending == Rows.NONE || rows.doubt(pending) != null ? row : pending;
-        } else {
+        } else if (!repeatsLiveValue(row)) {
             endValue(row);
             history.accept(row);
             live = deletion ? Rows.NONE : row;
+            certain = rows.doubt(row) == null ? live : certain;
             treeHasOlder |= !deletion && rows.is(row, Mark.IN_TREE);
         }
+    }
+
+    private boolean repeatsLiveValue(int row) {
+        return rows.is(row, Mark.ESTIMATED)
+                && pending == Rows.NONE
+                && rows.revision(row) == rows.revision(live)
+                && rows.doubt(live) == null
+                && rows.value(row).mismatch(rows.value(live)) < 0;
     }
 
     /** Whether the tree would have this write if it were of the same history. */
@@ -130,6 +143,10 @@ final class Reconciler {
                 rows.unmark(live, Mark.MAYBE_DELETED);
             }
             if (deletion != Rows.NONE) {
+                if (certain == Rows.NONE && rows.origin(deletion) == Origin.INFERRED) {
+                    rows.setDoubt(deletion, rows.doubt(live));
+                }
+                certain = Rows.NONE;
                 history.accept(deletion);
             }
         }
@@ -139,14 +156,18 @@ final class Reconciler {
     /** A deletion that must lie between the live value and the next write. */
     private int deletionBefore(int next) {
         long revision = rows.revision(live);
+        long since = certain == Rows.NONE ? revision : rows.revision(certain);
         boolean compacted =
                 !rows.is(live, Mark.IN_TREE)
                         && !rows.is(live, Mark.FLOATING)
                         && revision < db.compacted
                         && (next == Rows.NONE || rows.revision(next) > db.compacted)
-                        && !db.lost.overlaps(revision, db.compacted);
+                        && !db.lost.overlaps(since, db.compacted);
         long latest = compacted ? db.compacted : Ranges.END;
-        if (next != Rows.NONE && rows.doubt(next) == null && rows.created(next) - 1 > revision) {
+        if (next != Rows.NONE
+                && !rows.is(live, Mark.ESTIMATED)
+                && rows.doubt(next) == null
+                && rows.created(next) - 1 > revision) {
             latest = Math.min(latest, rows.created(next) - 1);
         }
         if (pending != Rows.NONE

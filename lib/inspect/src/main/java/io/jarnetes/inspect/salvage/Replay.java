@@ -157,8 +157,7 @@ final class Replay {
         }
         long guard = log.guard(step);
         if (guard >= 0 && guard <= known.least(step - 1) && valid == Truth.YES) {
-            // Whether this request won or lost, another one with the same guard will lose.
-            keys.exclude(rows.key(log.firstRow(step)), guard);
+            keys.spendGuard(rows.key(log.firstRow(step)), step);
         }
         return wrote;
     }
@@ -269,7 +268,7 @@ final class Replay {
             return Truth.NO;
         }
         deletions.add(step, key, applied, existed);
-        keys.delete(key, applied);
+        keys.delete(key, applied, step);
         return applied.and(existed);
     }
 
@@ -286,6 +285,7 @@ final class Replay {
             }
         }
         keys.setLease(lease, allowed.not());
+        keys.mayHaveRevoked(step);
         revoked.put(lease, step);
         if (allowed == Truth.YES) {
             leases.remove(lease);

@@ -135,7 +135,7 @@ final class Salvage {
             notes.add("The WAL lacks %d of its entries.".formatted(missing));
         }
         if (log.endsInDamage()) {
-            notes.add("The end of the WAL is damaged or was never written completely.");
+            notes.add("The end of the WAL is damaged or missing.");
         }
     }
 

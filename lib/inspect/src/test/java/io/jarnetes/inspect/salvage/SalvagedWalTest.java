@@ -129,12 +129,22 @@ class SalvagedWalTest {
 
     @Test
     void anchorsReachBackToAWriteThatCannotHaveFailed() throws IOException {
-        member.apply(put("purged", "1"), put("plain", "1"));
+        member.apply(put("purged", "1"), put("plain", "1"), delete("plain", ""));
         IntStream.range(0, 30).forEach(i -> member.save("shop" + i, "created"));
         IntStream.range(0, 30).forEach(i -> member.remove("shop" + i));
         heartbeats();
         SalvagedStore store = member.salvage(member.withoutHistory(), member.wal(1));
-        assertThat(history(store, "shop0")).containsExactly("4 created WAL", "34 deleted WAL");
+        assertThat(history(store, "shop0")).containsExactly("5 created WAL", "35 deleted WAL");
+    }
+
+    @Test
+    void aKeyWithAnUnknownLeaseCanBeCreatedAgain() throws IOException {
+        member.apply(grant(7), put("a", "leased", 7), put("plain", "1"));
+        member.apply(when("a", 0, put("a", "exists")), revoke(7), when("a", 0, put("a", "again")));
+        member.remove("a");
+        heartbeats();
+        SalvagedStore store = member.salvage(member.withoutHistory(), member.wal(2));
+        assertThat(history(store, "a")).endsWith("5 again WAL", "6 deleted WAL");
     }
 
     @Test

@@ -99,6 +99,12 @@ public final class PageSalvage {
         return metas.isEmpty() ? 0 : Math.max(0, metas.getLast().highWater() - pages());
     }
 
+    /** The size up to the high-water mark, as etcd reports it, but no more than is there. */
+    public long bytes() {
+        long used = metas.isEmpty() ? pages() : metas.getLast().highWater();
+        return Math.clamp(used, 0, pages()) * pageSize;
+    }
+
     public int lostMetaPages() {
         return 2 - metas.size();
     }

@@ -52,8 +52,9 @@ public final class WalSalvage {
      * Reads the next segment.
      *
      * @param bytes the whole file
+     * @param last whether no later segment was found
      */
-    public void read(DiskFile file, MemorySegment bytes) {
+    public void read(DiskFile file, MemorySegment bytes, boolean last) {
         LaterRecords records = new LaterRecords(file, 0);
         long end = 0;
         while (records.nextType() != null) {
@@ -74,7 +75,8 @@ public final class WalSalvage {
             }
         }
         long stray = usedBytes(bytes.asSlice(Math.min(end, bytes.byteSize())));
-        if (stray > 0 || end == 0) {
+        // A segment loses its reserved space only when the next one is begun.
+        if (stray > 0 || end == 0 || (last && end >= bytes.byteSize())) {
             visitor.lost(stray);
         }
     }
