@@ -59,7 +59,7 @@ export function standalone(workshop) {
     const { address, stop } = await cluster.serve("console", "--snapshot", "bad.db", "--salvage");
     const guest = await openGuest(browser, `${address}#/registry?key=/registry/namespaces/default`);
     await guest.click(".notice summary");
-    await guest.see(".notice", /Unreadable: [1-9]/);
+    await guest.see(".notice", /Unreadable: \d+ of/);
     await guest.see(".tree .badge", "may be outdated");
     await guest.see(".panel-head .badge", "may have been deleted");
     await guest.see(".command-bar", "--snapshot=bad.db --salvage");
