@@ -91,6 +91,7 @@ final class DatabaseScan {
             searchRoot();
         }
         boolean metaKnown = readSmall(Bucket.META, this::meta);
+        db.appliedIndex = metaKnown ? db.appliedIndex : 0;
         boolean leasesKnown = readSmall(Bucket.LEASE, this::lease);
         db.settingsKnown =
                 leasesKnown
@@ -176,9 +177,18 @@ final class DatabaseScan {
         }
     }
 
+    /** An overwritten name must not look like a setting that was never made. */
+    private static String name(Item item) {
+        String name = Slices.text(item.key());
+        if (!name.chars().allMatch(c -> c > ' ' && c <= '~')) {
+            throw new BadPairException("isn't a name");
+        }
+        return name;
+    }
+
     private void meta(Item item) {
         byte[] value = Slices.bytes(item.value());
-        switch (Slices.text(item.key())) {
+        switch (name(item)) {
             case Meta.CONSISTENT_INDEX -> db.appliedIndex = KeyLeaf.plausible(Meta.number(value));
             case Meta.TERM -> db.appliedTerm = Meta.number(value);
             case Meta.SCHEDULED_COMPACT_REV, Meta.FINISHED_COMPACT_REV -> {
@@ -201,7 +211,7 @@ final class DatabaseScan {
     }
 
     private void auth(Item item) {
-        if (Slices.text(item.key()).equals("authEnabled")) {
+        if (name(item).equals("authEnabled")) {
             db.authEnabled = !Slices.text(item.value()).equals("\0");
         }
     }

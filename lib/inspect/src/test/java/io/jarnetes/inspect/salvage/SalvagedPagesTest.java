@@ -225,6 +225,14 @@ class SalvagedPagesTest {
     }
 
     @Test
+    void anOverwrittenCompactRevisionIsDamage() throws IOException {
+        member.apply(put("a", "1"), put("a", "2"));
+        byte[] file = member.withoutHistory();
+        file[find(file, Meta.SCHEDULED_COMPACT_REV)] = 0;
+        assertThat(member.salvage(file, null).report().unreadablePages()).isOne();
+    }
+
+    @Test
     void aFileWithoutPagesIsRefused() {
         for (int size : new int[] {0, 7, 3 * PAGE}) {
             assertThatThrownBy(() -> member.salvage(new byte[size], dir.resolve("missing")))
