@@ -364,8 +364,11 @@ public final class DataDirectory implements AutoCloseable {
     public static Backup openBackup(Path source, Backup.Damage damage, Invocation invocation) {
         if (Files.isDirectory(source) && DirectoryLock.isHeld(source)) {
             throw new UserException(
-                    "%s is in use by a running cluster; read that with --data-dir %s"
-                            .formatted(source, source));
+                    source
+                            + " is in use by a running cluster; "
+                            + (damage == Backup.Damage.SALVAGE
+                                    ? "copy it now, and name the copy"
+                                    : "read that with --data-dir " + source));
         }
         Path keys = Remembered.read(source).encryptionConfig();
         // The folders etcd-N are outdated once a manifest names another one.

@@ -110,7 +110,7 @@ public final class Backup implements AutoCloseable {
                         case REFUSE -> "; --salvage reads what is intact";
                         case REFUSE_WITHOUT_FLAG ->
                                 "; `jarnetes open BACKUP --salvage` shows what is intact";
-                        case SALVAGE -> "";
+                        case SALVAGE -> "; what is left of it has no database and no WAL";
                     };
             throw new InspectException(e.getMessage() + advice);
         } catch (RuntimeException | Error e) {
@@ -179,8 +179,12 @@ public final class Backup implements AutoCloseable {
         List<SalvagedStore.Member> members = new ArrayList<>();
         for (Found each : chosen) {
             Path database = each.database();
-            boolean wrong =
-                    database != null && new BackupFile(each.name(), database, steps).hasWrongHash();
+            boolean wrong = false;
+            if (database != null) {
+                BackupFile file = new BackupFile(each.name(), database, steps);
+                file.requireUnused();
+                wrong = file.hasWrongHash();
+            }
             members.add(new SalvagedStore.Member(database, each.wal(), wrong));
         }
         return new Opened(SalvagedStore.open(members, steps), null);

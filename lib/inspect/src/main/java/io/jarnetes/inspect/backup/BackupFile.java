@@ -3,7 +3,10 @@ package io.jarnetes.inspect.backup;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.etcd.ctl.reader.SnapshotReader;
 import io.jarnetes.etcd.storage.backend.Backend;
+import io.jarnetes.etcd.storage.bbolt.Db;
+import io.jarnetes.etcd.storage.bbolt.Options;
 import io.jarnetes.etcd.storage.disk.CorruptFileException;
+import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.etcd.storage.disk.DiskException;
 import io.jarnetes.etcd.storage.disk.FileLockedException;
 import io.jarnetes.inspect.InspectException;
@@ -13,6 +16,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.time.Duration;
 
 /** A snapshot or a member's db file, and its checks. */
 public final class BackupFile {
@@ -91,6 +95,21 @@ public final class BackupFile {
             return !MessageDigest.isEqual(digest.digest(), in.readNBytes(SHA_BYTES));
         } catch (IOException e) {
             throw unreadable(e);
+        }
+    }
+
+    /** Salvage takes no lock, and a running etcd would change the pages while they are read. */
+    void requireUnused() {
+        Options reading = Options.DEFAULTS.withReadOnly(true).withLockTimeout(Duration.ofMillis(1));
+        try {
+            Db.open(Disk.real(), database, reading).close();
+        } catch (FileLockedException e) {
+            throw new InspectException(
+                    source
+                            + " is in use by a running etcd; copy its data directory now, and name the copy",
+                    e);
+        } catch (RuntimeException e) {
+            // Salvage reports the damage.
         }
     }
 

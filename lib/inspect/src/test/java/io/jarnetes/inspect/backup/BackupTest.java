@@ -109,6 +109,10 @@ class BackupTest extends BackupFixture {
     void theDatabaseOfARunningMemberIsRefused() throws IOException {
         try (Backend _ = database(dir.resolve("db"), 1)) {
             assertRefused(dir.resolve("db"), "in use by a running etcd");
+            assertThatThrownBy(() ->
+                            Backup.open(dir.resolve("db"), null, Backup.Damage.SALVAGE, invocation)
+                                    .close())
+                    .hasMessageContaining("name the copy");
         }
     }
 
