@@ -23,6 +23,7 @@ class GuideCoverageTest {
                     Guide.RUNNING,
                     Guide.INSTALL,
                     Guide.FAULTS,
+                    Guide.BACKUPS,
                     Guide.MEMBERS,
                     Guide.STATIC_PODS,
                     Guide.TROUBLESHOOTING);

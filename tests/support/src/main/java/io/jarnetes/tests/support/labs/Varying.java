@@ -18,6 +18,9 @@ public final class Varying {
                     "^ready in [0-9.]+ s", "ready in TIME",
                     // The leader in `jarnetes status`.
                     "^(etcd-\\d +ok +)(yes|no)", "$1ANY",
+                    // The sources of salvaged values, which depend on when etcd reused its pages.
+                    "(Values by source:).*", "$1 SOURCES",
+                    "^(database|free pages|unreachable pages|WAL)( +- +/)", "SOURCE$2",
                     // The version in the name of a package.
                     "jarnetes-\\d[^/ ]*/", "jarnetes-VERSION/",
                     // IDs of members, clusters, leases and objects; hashes.
