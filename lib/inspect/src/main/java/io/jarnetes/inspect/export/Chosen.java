@@ -122,7 +122,7 @@ final class Chosen {
             return null;
         }
         while (!request.uncertain() && !provenance(pair).certain()) {
-            item = item.at(pair.revision() - 1);
+            item = lookup.previous(item);
             pair = lookup.pair(item);
             if (pair == null) {
                 notes.count(

@@ -216,7 +216,7 @@ public final class Export {
         String key = lookup.key(Item.CRDS, "", name);
         return Optional.ofNullable(chosen.items().get(key))
                 .or(() -> Optional.ofNullable(needed.get(key)))
-                .map(lookup::object)
+                .flatMap(crd -> Optional.ofNullable(lookup.object(crd)))
                 .map(CustomType::new);
     }
 

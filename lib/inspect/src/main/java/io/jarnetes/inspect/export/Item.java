@@ -2,9 +2,15 @@ package io.jarnetes.inspect.export;
 
 import io.jarnetes.inspect.values.KeyText;
 import io.jarnetes.inspect.values.RegistryNames.Place;
+import org.jspecify.annotations.Nullable;
 
-/** A key, and the revision at which it is exported. */
-record Item(String key, Place place, long revision) {
+/**
+ * A key, and the revision at which it is exported.
+ *
+ * @param write null, or the index of the value in the key's history. Salvaged writes can share an
+ *     estimated revision, which then reads only the last of them.
+ */
+record Item(String key, Place place, long revision, @Nullable Integer write) {
     static final String NAMESPACES = "namespaces";
     static final String CRDS = "customresourcedefinitions";
     static final String VOLUMES = "persistentvolumes";
@@ -32,7 +38,7 @@ record Item(String key, Place place, long revision) {
     }
 
     Item at(long other) {
-        return new Item(key, place, other);
+        return new Item(key, place, other, null);
     }
 
     /** The name in notes, which the commands accept too. */

@@ -10,6 +10,7 @@ import io.jarnetes.inspect.values.KeyText;
 import io.jarnetes.inspect.values.Ref;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
@@ -22,7 +23,7 @@ record Lookup(Registry registry) {
     Item item(String key, long revision) {
         String root = registry.names().root();
         String usual = isOpenShift(key) ? root + key.substring(OPENSHIFT.length()) : key;
-        return new Item(key, registry.names().place(usual), revision);
+        return new Item(key, registry.names().place(usual), revision, null);
     }
 
     private boolean isOpenShift(String key) {
@@ -42,6 +43,10 @@ record Lookup(Registry registry) {
     }
 
     @Nullable Pair pair(Item item) {
+        Integer write = item.write();
+        if (write != null) {
+            return history(item).get(write);
+        }
         return item.revision() == 0 ? null : registry.store().get(item.key(), item.revision());
     }
 
@@ -51,15 +56,51 @@ record Lookup(Registry registry) {
 
     /** The key now, or just before its deletion; at revision 0 if the store doesn't know it. */
     Item last(String key) {
-        return item(
-                key,
-                exists(key) ? registry.newest() : Math.max(0, registry.deletions().last(key) - 1));
+        return exists(key)
+                ? item(key, registry.newest())
+                : beforeDeletion(key, registry.deletions().last(key));
+    }
+
+    private Item beforeDeletion(String key, long deletion) {
+        Item item = item(key, Math.max(0, deletion - 1));
+        if (!isSalvaged() || Generated.byType(item)) {
+            return item;
+        }
+        List<Pair> writes = history(item);
+        int write = writes.stream().map(Pair::deleted).toList().lastIndexOf(true) - 1;
+        return write < 0 || writes.get(write).deleted()
+                ? item
+                : new Item(key, item.place(), item.revision(), write);
     }
 
     /** The object before its deletion began; unchanged if that state isn't in the store. */
     Item intact(Item item) {
-        Item intact = item.at(registry.lastIntact(item.key(), item.revision()));
+        Item intact = item;
+        while (Registry.isLeaving(object(intact))) {
+            intact = previous(intact);
+        }
         return pair(intact) == null ? item : intact;
+    }
+
+    /** The value that an existing one has replaced; at revision 0 if that can't be read. */
+    Item previous(Item item) {
+        long revision = Objects.requireNonNull(pair(item)).revision() - 1;
+        if (!isSalvaged()) {
+            return item.at(revision < registry.oldest() ? 0 : revision);
+        }
+        List<Pair> writes = history(item);
+        int visible =
+                (int) writes.stream().filter(each -> each.revision() <= item.revision()).count();
+        int write = Objects.requireNonNullElse(item.write(), visible - 1) - 1;
+        return write < 0 || writes.get(write).deleted()
+                ? item.at(0)
+                : new Item(item.key(), item.place(), revision, write);
+    }
+
+    private List<Pair> history(Item item) {
+        List<Pair> writes = new ArrayList<>();
+        registry.store().history(item.key(), writes::add);
+        return writes;
     }
 
     /** Null if the key has no readable object at that revision. */
@@ -105,7 +146,9 @@ record Lookup(Registry registry) {
     /** The keys in the history that were deleted, each just before its last deletion. */
     List<Item> deleted() {
         List<Item> items = new ArrayList<>();
-        registry.deletions().all().forEach((key, revision) -> items.add(item(key, revision - 1)));
+        registry.deletions()
+                .all()
+                .forEach((key, revision) -> items.add(beforeDeletion(key, revision)));
         return items;
     }
 }

@@ -271,9 +271,10 @@ final class Selection {
         boolean exact = false;
         if (pair != null && !Registry.isTerminating(lookup.object(container))) {
             exact =
-                    !Provenance.of(registry.store(), pair).mayBeOutdated()
+                    Provenance.of(registry.store(), pair).revisionKnown()
+                            && !Provenance.of(registry.store(), pair).mayBeOutdated()
                             && !isInferred(container);
-            intactUntil = exact ? container.revision() : pair.revision();
+            intactUntil = exact ? container.revision() : pair.revision() - 1;
         }
         lookup.all(registry.newest()).stream().filter(scope).map(lookup::intact).forEach(taker);
         for (Item last : lookup.deleted()) {

@@ -235,6 +235,11 @@ public final class Registry {
         return writes;
     }
 
+    /** Whether the object's deletion has begun. */
+    public static boolean isLeaving(@Nullable ObjectNode object) {
+        return isTerminating(object) || isUninstalled(object);
+    }
+
     /** Helm marks a release like this first, and refuses to upgrade it afterwards. */
     private static boolean isUninstalled(@Nullable ObjectNode object) {
         return object != null
@@ -255,8 +260,7 @@ public final class Registry {
     public long lastIntact(String key, long revision) {
         while (revision >= oldest()) {
             Pair pair = store.get(key, revision);
-            ObjectNode object = object(pair);
-            if (pair == null || !(isTerminating(object) || isUninstalled(object))) {
+            if (pair == null || !isLeaving(object(pair))) {
                 return revision;
             }
             revision = pair.revision() - 1;

@@ -26,6 +26,9 @@ public final class Varying {
                     // IDs of members, clusters, leases and objects; hashes.
                     "\\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\\b", "ID",
                     "\\b[0-9a-f]{8,16}\\b", "ID",
+                    // Events are recorded in the background, so an export counts any number of
+                    // them.
+                    "events \\(\\d+\\), ", "",
                     // Addresses, revisions and sizes.
                     "127\\.0\\.0\\.1:\\d+", "127.0.0.1:PORT",
                     "\\b\\d+(\\.\\d+)? ([kM]i?)?B\\b", "SIZE",

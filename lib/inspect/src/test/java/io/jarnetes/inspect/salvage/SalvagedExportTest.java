@@ -1,0 +1,122 @@
+package io.jarnetes.inspect.salvage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.jarnetes.apiserver.server.storage.codec.StoredValues;
+import io.jarnetes.etcd.raft.message.HardState;
+import io.jarnetes.inspect.export.Export;
+import io.jarnetes.inspect.export.ExportStream;
+import io.jarnetes.inspect.export.Request;
+import io.jarnetes.inspect.registry.Registry;
+import io.jarnetes.inspect.values.Ref;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Exports a namespace from a history with gaps. */
+class SalvagedExportTest {
+    private static final String SHOP = "/registry/namespaces/shop";
+    private static final String MAPS = "/registry/configmaps/shop/";
+
+    @TempDir Path dir;
+    private ExampleMember member;
+
+    @BeforeEach
+    void start() {
+        member = new ExampleMember(dir, 4096);
+        member.save("/registry/namespaces/default", object("Namespace", "name", "default"));
+        member.save(SHOP, object("Namespace", "name", "shop"));
+    }
+
+    @AfterEach
+    void stop() {
+        member.close();
+    }
+
+    private static String object(String kind, String field, String value) {
+        return "{\"apiVersion\":\"v1\",\"kind\":\"%s\",\"metadata\":{\"%s\":\"%s\"}}"
+                .formatted(kind, field, value);
+    }
+
+    private static String map(String name) {
+        return object("ConfigMap", "name", name);
+    }
+
+    private static String export(SalvagedStore store, boolean uncertain) {
+        Request request =
+                new Request(
+                        "ns/shop",
+                        "",
+                        0,
+                        0,
+                        /* secrets= */ false,
+                        /* owned= */ false,
+                        uncertain,
+                        /* folder= */ false);
+        Export export =
+                new Export(
+                        new Registry(store, StoredValues.inClear(), "/registry"),
+                        request,
+                        () -> {});
+        List<String> names = new ArrayList<>();
+        new ExportStream(export, each -> names.add(Ref.of(each).name()))
+                .print(words -> String.join(" ", words));
+        return names + "\n" + String.join("\n", export.sentences());
+    }
+
+    @Test
+    void aWholeWalTellsWhatWasDeletedEarlier() throws IOException {
+        member.save(MAPS + "early", map("early"));
+        member.save(MAPS + "prices", map("prices"));
+        member.remove(MAPS + "early");
+        member.save(SHOP, object("Namespace", "deletionTimestamp", "2030-01-02T03:04:05Z"));
+        member.remove(MAPS + "prices");
+        member.remove(SHOP);
+        assertThat(export(member.salvage(member.withoutHistory(), member.wal(0)), false))
+                .contains(
+                        "[shop, prices]",
+                        "from the WAL: namespaces/shop, configmaps/shop/prices",
+                        "before: configmaps/shop/early")
+                .doesNotContain("may");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void contentOutlivesItsNamespaceAndItsRevisions(boolean withDatabase) throws IOException {
+        member.apply(
+                Requests.put(MAPS + "prices", map("old")),
+                Requests.put(MAPS + "prices", map("new")),
+                Requests.delete(MAPS + "prices", ""));
+        member.remove(SHOP);
+        assertThat(
+                        export(
+                                member.salvage(
+                                        withDatabase ? member.withoutHistory() : null,
+                                        member.wal(2)),
+                                true))
+                .contains("[shop, new]", "made up", "on purpose: configmaps/shop/prices");
+    }
+
+    @Test
+    void uncertainValuesComeOnlyOnRequest() throws IOException {
+        member.save(MAPS + "a", map("committed"));
+        member.save(MAPS + "a", map("proposed"));
+        member.save(MAPS + "b", map("unborn"));
+        SalvagedStore store =
+                member.salvage(
+                        null, member.wal(wal -> wal.save(new HardState(2, 0, 3), member.entries)));
+        assertThat(export(store, false))
+                .contains(
+                        "[shop, committed]",
+                        "--uncertain exports a newer value",
+                        "stored: configmaps (1)");
+        assertThat(export(store, true)).contains("[shop, proposed, unborn]", "uncertain, because");
+    }
+}
