@@ -41,7 +41,7 @@ class DuTest extends WithEtcd {
         String hostile =
                 """
                 {"apiVersion":"v1","kind":"ConfigMap","data":{"\\u001b":"a\\u009b\\n\\u0085\\u202e%s"},
-                 "metadata":{"managedFields":[{"manager":"\\u001b\\r","time":"%1$s"}]}}
+                 "metadata":{"managedFields":[{"manager":"\\u001b\\r","time":"2030-01-02T03:04:0%1$sZ"}]}}
                 """;
         put(HOSTILE, hostile.formatted(1));
         put(HOSTILE, hostile.formatted(2));

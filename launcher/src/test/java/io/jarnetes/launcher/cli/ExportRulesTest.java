@@ -133,6 +133,8 @@ class ExportRulesTest extends WithEtcd {
         put("/registry/configmaps/new/a", "k8s\0\n\17\n\2v1\22\tConfigMap\22\2\170\1");
         assertThatThrownBy(() -> registry("export cm/new/a"))
                 .hasMessageContainingAll("incomplete", "lacks fields");
+        store("configmaps/new/b", "v1 ConfigMap", "", ",'future':1");
+        assertThatThrownBy(() -> registry("export cm/new/b")).hasMessageContaining("lacks fields");
     }
 
     @Test

@@ -101,7 +101,7 @@ class SalvagedExportTest {
                                         withDatabase ? member.withoutHistory() : null,
                                         member.wal(2)),
                                 true))
-                .contains("[shop, new]", "made up", "on purpose: configmaps/shop/prices");
+                .contains("[shop, new]", "made up", "may have been deleted");
     }
 
     @Test

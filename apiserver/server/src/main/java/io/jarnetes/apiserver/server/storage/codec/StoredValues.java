@@ -231,23 +231,21 @@ public final class StoredValues {
     public Content served(String key, byte[] value) {
         Content content = read(key, value);
         ObjectNode object = content.object();
-        return object == null
-                ? content
-                : new Content(content.format(), served(object), content.plain(), content.partial());
-    }
-
-    /**
-     * @param stored from {@link #read}; it isn't changed
-     * @throws StorageException CORRUPT if no API server could serve it
-     */
-    public ObjectNode served(ObjectNode stored) {
-        ObjectNode copy = stored.deepCopy();
+        if (object == null) {
+            return content;
+        }
         try {
             Optional<GroupVersionKind> preferred =
-                    StoredDecoder.preferred(GroupVersionKind.of(copy));
-            return preferred.isEmpty()
-                    ? copy
-                    : form.of(codec.stored().decode(copy), preferred.get());
+                    StoredDecoder.preferred(GroupVersionKind.of(object));
+            if (preferred.isEmpty()) {
+                return content;
+            }
+            StoredDecoder.Stored typed = codec.stored().decode(object);
+            return new Content(
+                    content.format(),
+                    form.of(typed, preferred.get()),
+                    content.plain(),
+                    content.partial() || typed.partial());
         } catch (DecodeException | RuntimeException e) {
             throw undecodable(e);
         }
