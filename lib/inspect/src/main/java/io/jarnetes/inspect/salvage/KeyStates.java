@@ -76,7 +76,7 @@ final class KeyStates {
                     known.learnWrote(deletedAt.getInt(key), Truth.YES);
                 }
                 delete(key, Truth.YES, -1);
-            } else if (row != Rows.NONE) {
+            } else if (row != Rows.NONE && (rows.doubt(row) == null || row(key) == Rows.NONE)) {
                 int put = row(key);
                 if (put != Rows.NONE && rows.value(put).mismatch(rows.value(row)) < 0) {
                     known.anchor(put, rows.revision(row));

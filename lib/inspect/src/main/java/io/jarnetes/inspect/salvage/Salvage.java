@@ -47,7 +47,7 @@ final class Salvage {
         this.rows = new Rows(files);
     }
 
-    void read(SalvagedStore.Member member) {
+    private void read(SalvagedStore.Member member) {
         readIfThere(
                 member.database(),
                 path -> {
@@ -69,7 +69,8 @@ final class Salvage {
         }
     }
 
-    Findings finish() {
+    Findings run(List<SalvagedStore.Member> members) {
+        members.forEach(this::read);
         Database db = chooseDatabase();
         logs.forEach(log -> databases.forEach(log::confirm));
         progress.begin("Sorting the keys");

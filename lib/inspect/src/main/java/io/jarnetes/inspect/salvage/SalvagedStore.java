@@ -8,6 +8,7 @@ import io.jarnetes.etcd.ctl.reader.ReadException;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
 import io.jarnetes.etcd.ctl.reader.WholeRevisions;
 import io.jarnetes.etcd.storage.mvcc.kv.MvccException;
+import io.jarnetes.inspect.InspectException;
 import io.jarnetes.inspect.salvage.Rows.Mark;
 import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
@@ -60,9 +61,11 @@ public final class SalvagedStore implements StoreReader {
     public static SalvagedStore open(List<Member> members, Progress progress) {
         MappedFiles files = new MappedFiles();
         try {
-            Salvage salvage = new Salvage(files, progress);
-            members.forEach(salvage::read);
-            return new SalvagedStore(files, salvage.finish());
+            return new SalvagedStore(files, new Salvage(files, progress).run(members));
+        } catch (OutOfMemoryError _) {
+            files.close();
+            throw new InspectException(
+                    "there is too much to salvage for this heap; raise it with -Xmx");
         } catch (RuntimeException | Error e) {
             files.close();
             throw e;

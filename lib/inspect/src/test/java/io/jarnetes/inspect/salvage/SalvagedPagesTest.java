@@ -151,7 +151,9 @@ class SalvagedPagesTest {
         SalvagedStore store = member.salvage(file, null);
         assertThat(history(store, "big")).containsExactly("2 v TREE DAMAGED");
         assertThat(history(store, "next")).containsExactly("3 1 TREE");
-        assertThat(history(member.salvage(file, member.wal(0)), "big")).containsExactly("2 v WAL");
+        member.save("big", "newer");
+        assertThat(history(member.salvage(file, member.wal(0)), "big"))
+                .containsExactly("2 v WAL", "4 newer WAL");
     }
 
     @Test
