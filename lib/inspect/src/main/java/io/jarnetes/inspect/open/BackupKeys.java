@@ -25,7 +25,7 @@ public record BackupKeys(StoreReader store, long revision, String prefix) implem
 
     @Override
     public void keys(Consumer<String> taker) {
-        store.keys("", revision, pair -> taker.accept(text(pair.key())));
+        store.names(revision, key -> taker.accept(text(key)));
     }
 
     @Override

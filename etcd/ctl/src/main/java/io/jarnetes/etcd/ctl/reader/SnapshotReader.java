@@ -122,6 +122,13 @@ public final class SnapshotReader implements StoreReader {
     }
 
     @Override
+    public void names(long revision, Consumer<String> taker) {
+        // This read refuses a revision that the file doesn't have.
+        long at = keys(PolledMember.FIRST_KEY, revision, _ -> {});
+        store.names(at, key -> taker.accept(new String(key, ISO_8859_1)));
+    }
+
+    @Override
     public void values(String prefix, String from, long revision, Predicate<Pair> taker) {
         byte[] end = range(prefix).end();
         RangeOptions options = new RangeOptions(PAGE_VALUES, revision, false, false).withoutTotal();

@@ -54,6 +54,11 @@ public interface StoreReader extends AutoCloseable {
      */
     long keys(String prefix, long revision, Consumer<Pair> taker);
 
+    /** Passes on the names of all keys, in order. A file has them in memory. */
+    default void names(long revision, Consumer<String> taker) {
+        keys("", revision, pair -> taker.accept(pair.key()));
+    }
+
     /**
      * Passes on the keys with this prefix, in order and with their values, until {@code taker}
      * returns false. Only a few values are in memory at a time.

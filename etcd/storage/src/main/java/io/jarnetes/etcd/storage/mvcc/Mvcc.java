@@ -19,6 +19,7 @@ import io.jarnetes.etcd.storage.mvcc.watch.Watchers;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,6 +105,21 @@ public final class Mvcc implements RangeDeleter {
     /** The present number of keys. */
     public long keys() {
         return contents.index.alive();
+    }
+
+    /**
+     * Passes on all keys in order, without reading the database. The arrays must not be changed.
+     *
+     * @param revision must be readable until this returns
+     */
+    public void names(long revision, Consumer<byte[]> taker) {
+        contents.index.visit(
+                KeyRange.all(),
+                revision,
+                (key, _) -> {
+                    taker.accept(key);
+                    return true;
+                });
     }
 
     /** Opens a view of the present revision. */
