@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.function.DoubleSupplier;
 
@@ -20,6 +21,12 @@ import java.util.function.DoubleSupplier;
 public final class BackupBench {
     private static final String KUBECONFIG_LINE = "The kubeconfig is ";
     private static final int READY_SECONDS = 600;
+
+    /** Both meta pages, if a page has the usual 4 KiB. */
+    private static final int META_BYTES = 8 << 10;
+
+    /** Progress is due every two seconds, but not during the JVM's start. */
+    private static final int SILENT_MILLIS = 5000;
 
     private final Run run;
     private final Contender upstream;
@@ -38,6 +45,7 @@ public final class BackupBench {
     public void run() throws IOException, InterruptedException {
         measure(Section.SMALL_BACKUP, run.rounds(5, 3));
         measure(Section.LARGE_BACKUP, run.rounds(3, 1));
+        measureSalvage(run.rounds(3, 1));
     }
 
     private int megabytes(Section section) {
@@ -68,10 +76,59 @@ public final class BackupBench {
                     Path file = backup(section);
                     run.pki();
                     for (int round = 0; round < rounds; round++) {
-                        ours(file, new Round(figures, "backup." + section.part(), true));
+                        Round our = new Round(figures, "backup." + section.part(), true);
+                        ours(our::firstAndAll, file.toString());
                         theirs(file, new Round(figures, "backup." + section.part(), false));
                     }
                 });
+    }
+
+    private void measureSalvage(int rounds) throws IOException, InterruptedException {
+        int small = megabytes(Section.SMALL_BACKUP);
+        String method =
+                """
+                The snapshots of %,d and %,d MB with both meta pages zeroed. `jarnetes open --salvage`
+                has a heap of 512 MiB, and is measured until kubectl has listed one namespace's Pods.
+                A round of over %d seconds fails if it has shown no progress. Memory includes the
+                mapped file, which the system can take back. Rounds: %d, in turn.
+                """
+                        .formatted(
+                                megabytes(Section.LARGE_BACKUP),
+                                small,
+                                SILENT_MILLIS / 1000,
+                                rounds);
+        run.measure(
+                Section.SALVAGE,
+                upstream.name(),
+                method,
+                figures -> {
+                    Figures sizes = figures.besideItself("Jarnetes with " + small + " MB");
+                    Path larger = damaged(Section.LARGE_BACKUP);
+                    Path smaller = damaged(Section.SMALL_BACKUP);
+                    for (int round = 0; round < rounds; round++) {
+                        salvage(larger, new Round(sizes, "backup.salvage", true));
+                        salvage(smaller, new Round(sizes, "backup.salvage", false));
+                    }
+                });
+    }
+
+    private Path damaged(Section section) throws IOException, InterruptedException {
+        Path copy = Files.copy(backup(section), run.work().resolve(section.part() + ".db"));
+        return Files.write(copy, new byte[META_BYTES], StandardOpenOption.WRITE);
+    }
+
+    private void salvage(Path file, Round round) throws IOException, InterruptedException {
+        String errors = ours(round::first, file.toString(), "--salvage");
+        if (Processes.millisSince(round.began) > SILENT_MILLIS
+                && errors.lines().noneMatch(line -> line.endsWith("%") || line.endsWith(" ..."))
+                && !run.options().has("--smoke")) {
+            throw new IOException("salvage has shown no progress:\n" + errors);
+        }
+    }
+
+    private interface Client {
+        void ask(List<String> server, DoubleSupplier rssMib)
+                throws IOException, InterruptedException;
     }
 
     /** Its clock starts when it is made. */
@@ -87,7 +144,8 @@ public final class BackupBench {
             this.our = our;
         }
 
-        void ask(List<String> server, DoubleSupplier rssMib)
+        /** Returns kubectl's command without the namespace. */
+        List<String> first(List<String> server, DoubleSupplier rssMib)
                 throws IOException, InterruptedException {
             Path cache = Files.createTempDirectory(run.work(), "kubectl");
             List<String> get =
@@ -102,30 +160,42 @@ public final class BackupBench {
                     Processes.output(Processes.plus(get, "--namespace=" + Backups.NAMESPACE));
             figures.add(name + ".first", "ms", our, Processes.millisSince(began));
             figures.add(name + ".first.rss", "MiB", our, rssMib.getAsDouble());
-            if (first.lines().count() != Backups.PODS + 1) {
+            if (first.lines().filter(line -> !line.matches("Warning: .*salvaged.*")).count()
+                    != Backups.PODS + 1) {
                 throw new IOException("kubectl has listed something else:\n" + first);
             }
-            Processes.output(Processes.plus(get, "--all-namespaces"));
+            return get;
+        }
+
+        void firstAndAll(List<String> server, DoubleSupplier rssMib)
+                throws IOException, InterruptedException {
+            Processes.output(Processes.plus(first(server, rssMib), "--all-namespaces"));
             figures.add(name + ".all", "ms", our, Processes.millisSince(began));
             figures.add(name + ".all.rss", "MiB", our, rssMib.getAsDouble());
         }
     }
 
-    private void ours(Path file, Round round) throws IOException, InterruptedException {
+    /** Returns the standard error of {@code jarnetes open}. */
+    private String ours(Client client, String... arguments)
+            throws IOException, InterruptedException {
         ProcessBuilder builder =
                 new ProcessBuilder(
-                        Processes.plus(run.programs().ours("open").command(), file.toString()));
+                        Processes.plus(run.programs().ours("open").command(), arguments));
         builder.environment().put("JAVA_TOOL_OPTIONS", "-Xmx512m");
-        Process open = builder.redirectError(Redirect.DISCARD).start();
+        Path errors = run.work().resolve("open.log");
+        Process open = builder.redirectError(errors.toFile()).start();
         try (BufferedReader out = open.inputReader()) {
             String kubeconfig =
                     out.lines()
                             .filter(line -> line.startsWith(KUBECONFIG_LINE))
                             .findFirst()
-                            .orElseThrow(() ->
-                                    new IOException("`jarnetes open " + file + "` has failed"))
-                            .substring(KUBECONFIG_LINE.length());
-            round.ask(List.of("--kubeconfig=" + kubeconfig), () -> Proc.rssMib(open.pid()));
+                            .map(line -> line.substring(KUBECONFIG_LINE.length()))
+                            .orElse(null);
+            if (kubeconfig == null) {
+                throw new IOException("`jarnetes open` has failed:\n" + Files.readString(errors));
+            }
+            client.ask(List.of("--kubeconfig=" + kubeconfig), () -> Proc.rssMib(open.pid()));
+            return Files.readString(errors);
         } finally {
             open.destroy();
             open.waitFor();
@@ -144,7 +214,7 @@ public final class BackupBench {
         List<Integer> ports = FreePorts.take(3);
         Process etcd = etcd(data, ports);
         try (ApiProcess server = apiserver(ports)) {
-            round.ask(
+            round.firstAndAll(
                     List.of(
                             "--kubeconfig=" + run.pki().resolve("admin.kubeconfig"),
                             "--server=https://127.0.0.1:" + ports.get(2)),

@@ -13,6 +13,7 @@ public enum Section {
     DEFINITIONS("definitions", "", "Many CustomResourceDefinitions"),
     SMALL_BACKUP("backup", "small", "Opening a backup of 100 MB"),
     LARGE_BACKUP("backup", "large", "Opening a backup of 1 GB"),
+    SALVAGE("backup", "salvage", "Salvaging a damaged backup"),
     TESTING("testing", "", "Java tests"),
     ETCDCTL("etcdctl", "", "etcdctl"),
     FROM_CLONE("launchers", "run", "Starting with hack/run"),
