@@ -38,6 +38,7 @@ public final class KeyHistory {
                 pair -> {
                     ObjectNode before = last[0];
                     ObjectNode now = registry.object(pair);
+                    Marks marks = writes.isEmpty() ? null : writes.getLast().salvage();
                     String by = "";
                     String changed = "";
                     if (writes.isEmpty() && pair.version() > 1) {
@@ -46,7 +47,7 @@ public final class KeyHistory {
                                         ? "(earlier revisions are lost)"
                                         : "(earlier revisions are compacted)";
                     } else if (pair.version() > 1
-                            && writes.getLast().salvage() instanceof Marks marks
+                            && marks != null
                             && (before == null || marks.mayBeOutdated())) {
                         changed = "(the previous value is unknown)";
                     } else if (now != null) {

@@ -226,7 +226,8 @@ public final class RegistryOutput {
             return;
         }
         for (Side side : List.of(from, to)) {
-            if (side.salvage() instanceof Marks marks) {
+            Marks marks = side.salvage();
+            if (marks != null) {
                 out.println("# at revision %d, %s".formatted(side.revision(), marks.text()));
             }
         }

@@ -42,10 +42,8 @@ public final class Describer {
     public Write describe(KeyChange change, @Nullable Long time) {
         Pair pair = change.after();
         // Across lost writes, a difference would be blamed on the wrong author.
-        boolean gap =
-                !pair.deleted()
-                        && Marks.of(store, change.before()) instanceof Marks marks
-                        && marks.mayBeOutdated();
+        Marks marks = Marks.of(store, change.before());
+        boolean gap = !pair.deleted() && marks != null && marks.mayBeOutdated();
         ObjectNode before = gap ? null : Value.of(change.before(), values).object();
         ObjectNode after = Value.of(pair, values).object();
         ObjectNode object = pair.deleted() ? before : after;

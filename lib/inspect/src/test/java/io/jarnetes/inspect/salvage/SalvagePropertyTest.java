@@ -1,0 +1,31 @@
+package io.jarnetes.inspect.salvage;
+
+import io.jarnetes.tests.support.Seeds;
+import java.nio.file.Path;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Salvage keeps its {@link SalvagePromises} on our own files. */
+@Tag("random")
+class SalvagePropertyTest {
+    @TestFactory
+    Stream<DynamicTest> whatIsCertainWasStoredAndWhatIsIntactIsFound(@TempDir Path dir) {
+        return Seeds.block("salvage", 3, 300)
+                .mapToObj(seed ->
+                        DynamicTest.dynamicTest(
+                                "seed " + seed,
+                                () -> {
+                                    RandomGenerator random = new SplittableRandom(seed);
+                                    Path member = dir.resolve("member-" + seed);
+                                    KnownHistory history =
+                                            CrashedMember.write(
+                                                    member, random.nextInt(20, 250), random);
+                                    new SalvagePromises(history, member).check(random);
+                                }));
+    }
+}
