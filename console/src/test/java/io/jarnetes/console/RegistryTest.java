@@ -11,6 +11,8 @@ import io.jarnetes.etcd.ctl.reader.SnapshotReader;
 import io.jarnetes.inspect.backup.Backup;
 import io.jarnetes.tests.support.TestPorts;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -129,6 +131,40 @@ class RegistryTest {
         }
         assertThat(file).hasBinaryContent(saved);
         assertThat(tab.error(TREE, "rev", last + 1)).isEqualTo("future-revision");
+    }
+
+    @Test
+    void aSalvagedValueOfAnotherHistoryHasItsOwnRow(@TempDir Path folder) throws Exception {
+        long first = etcd.put("forked", "1");
+        etcd.save(folder.resolve("early"));
+        long second = etcd.put("forked", "2");
+        etcd.save(folder.resolve("late"));
+        // The later snapshot's pages follow the earlier one's, with new numbers.
+        byte[] early = Files.readAllBytes(folder.resolve("early"));
+        byte[] late = Files.readAllBytes(folder.resolve("late"));
+        int start = early.length - 32;
+        ByteBuffer both = ByteBuffer.allocate(start + late.length).order(ByteOrder.LITTLE_ENDIAN);
+        int pageBytes = both.put(early, 0, start).put(late).getInt(24);
+        for (int at = start; at < both.limit(); at += pageBytes) {
+            if (both.getLong(at) == (at - start) / pageBytes) {
+                both.putLong(at, at / pageBytes);
+            }
+        }
+        Path file = Files.write(folder.resolve("both"), both.array());
+        Invocation invocation =
+                new Invocation(
+                        List.of(), Map.of(), System.out, System.err, new CompletableFuture<>());
+        try (Backup copy = Backup.open(file, null, Backup.Damage.SALVAGE, invocation);
+                Tab salvaged =
+                        Tab.of(
+                                false,
+                                Source.snapshot(
+                                        "copy", copy.store(), StoredValues.inClear(), List.of()))) {
+            salvaged.seen(first);
+            JsonNode writes = salvaged.get(HISTORY, "key", "forked").path("writes");
+            assertThat(rows(writes, "/revision")).containsExactly("" + first, "" + second);
+            assertThat(rows(writes, "/salvage/uncertain")).containsExactly("false", "true");
+        }
     }
 
     @Test

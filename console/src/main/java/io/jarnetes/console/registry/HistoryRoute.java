@@ -13,9 +13,10 @@ import io.jarnetes.inspect.salvage.SalvagedStore;
 import io.jarnetes.inspect.values.KeyText;
 import io.jarnetes.inspect.writes.Describer;
 import io.jarnetes.inspect.writes.Write;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
 
 /** The writes of one key that etcd still has: the journal's, and earlier ones read one by one. */
 public record HistoryRoute(StoreReader store, Mirror mirror, Describer describer, Commands commands)
@@ -42,21 +43,8 @@ public record HistoryRoute(StoreReader store, Mirror mirror, Describer describer
         String key = Reads.key(call);
         State state = mirror.awaitJournal(0);
         long compacted = store.compacted(state.compacted(), state.revision());
-        List<Write> writes = new ArrayList<>();
-        long unread = state.revision();
-        for (Write write : mirror.writesOf(key, MAX_WRITES)) {
-            // A compaction keeps the last write before it, unless that is a deletion.
-            if (write.revision() > compacted
-                    || (unread >= compacted && !write.event().equals("deleted"))) {
-                writes.add(write);
-            }
-            unread = write.revision() - 1;
-        }
-        if (store instanceof SalvagedStore) {
-            addSalvaged(key, unread, writes);
-        } else {
-            addEarlier(key, unread, Math.max(1, compacted), writes);
-        }
+        List<Write> writes =
+                store instanceof SalvagedStore ? salvaged(key) : stored(key, state, compacted);
         if (writes.isEmpty()) {
             throw Reads.missing(key, 0);
         }
@@ -68,18 +56,39 @@ public record HistoryRoute(StoreReader store, Mirror mirror, Describer describer
                 commands.history(key, Math.max(1, compacted)));
     }
 
-    /** A salvaged store lists a key's writes cheaply, also those before a deletion. */
-    private void addSalvaged(String key, long revision, List<Write> writes) {
-        List<Pair> all = new ArrayList<>();
-        store.history(key, pair -> all.add(pair.withoutValue()));
-        for (Pair pair : all.reversed()) {
-            if (pair.revision() <= revision && writes.size() < MAX_WRITES) {
-                Pair after = Objects.requireNonNullElse(store.get(key, pair.revision()), pair);
-                writes.add(
-                        describer.describe(
-                                new KeyChange(store.get(key, pair.revision() - 1), after), null));
+    /** Salvaged writes can share a revision, so they can't be read by their revisions. */
+    private List<Write> salvaged(String key) {
+        int[] left = {0};
+        store.history(key, _ -> left[0]++);
+        List<Write> writes = new ArrayList<>();
+        Deque<Pair> previous = new ArrayDeque<>();
+        store.history(
+                key,
+                pair -> {
+                    KeyChange change = new KeyChange(previous.poll(), pair);
+                    if (left[0]-- <= MAX_WRITES) {
+                        writes.add(describer.describe(change, null));
+                    }
+                    if (!pair.deleted()) {
+                        previous.add(pair);
+                    }
+                });
+        return writes.reversed();
+    }
+
+    private List<Write> stored(String key, State state, long compacted) {
+        List<Write> writes = new ArrayList<>();
+        long unread = state.revision();
+        for (Write write : mirror.writesOf(key, MAX_WRITES)) {
+            // A compaction keeps the last write before it, unless that is a deletion.
+            if (write.revision() > compacted
+                    || (unread >= compacted && !write.event().equals("deleted"))) {
+                writes.add(write);
             }
+            unread = write.revision() - 1;
         }
+        addEarlier(key, unread, Math.max(1, compacted), writes);
+        return writes;
     }
 
     private void addEarlier(String key, long revision, long oldest, List<Write> writes) {
