@@ -231,7 +231,9 @@ declare namespace Api {
   }
   interface Usage {
     revision: number;
-    parts: Record<"current" | "history" | "overhead" | "free" | "total", number>;
+    parts: Record<"current" | "history" | "overhead" | "free" | "total", number> & {
+      unknown: number | null;
+    };
     types: UsageRows;
     prefixes: Record<string, string>;
     namespaces: UsageRows;

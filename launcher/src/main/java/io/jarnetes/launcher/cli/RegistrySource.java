@@ -100,7 +100,8 @@ public final class RegistrySource {
                         salvage.get() ? Backup.Damage.SALVAGE : Backup.Damage.REFUSE,
                         invocation);
         if (salvage.get() && backup.store() instanceof SalvagedStore salvaged) {
-            invocation.err().println(Printable.line("Salvaged " + path + ":"));
+            String name = path.toString().equals("-") ? "standard input" : path.toString();
+            invocation.err().println(Printable.line("Salvaged " + name + ":"));
             ReportText.of(salvaged)
                     .forEach(line -> invocation.err().println("  " + Printable.line(line)));
         }

@@ -161,9 +161,22 @@ class SalvageFlagTest extends WithEtcd {
                         });
         assertThat(registry("du", "--snapshot", badFreelist))
                 .isEqualTo(registry("du", "--snapshot", good));
-        assertThat(json("du", good))
+        assertThat(json("du", good).required("types"))
                 .isEqualTo(
-                        JsonMapper.shared().readTree(registry("du -o json", "--snapshot", good)));
-        assertThat(salvage("du", damaged)).contains("configmaps");
+                        JsonMapper.shared()
+                                .readTree(registry("du -o json", "--snapshot", good))
+                                .required("types"));
+        assertThat(salvage("du", damaged))
+                .contains("configmaps", "unknown ")
+                .doesNotContain("etcdctl");
+    }
+
+    @Test
+    void theReportNamesTheFileThatIsMissing() throws Exception {
+        assertThat(salvage("ls cm", good))
+                .contains("No WAL was read.", "data directory, name that");
+        assertThat(salvage("ls cm", directory + "/member/wal"))
+                .contains("No database was read.")
+                .doesNotContain("name that");
     }
 }

@@ -38,6 +38,8 @@ export default /** @satisfies {Texts} */ ({
   "part.overhead.meaning": ["Headers and gaps in pages", "page 的標頭與空隙"],
   "part.free": ["Free pages", "閒置 page"],
   "part.free.meaning": ["Unused, until defrag", "未使用，defrag 後歸還"],
+  "part.unknown": ["Unknown", "不明"],
+  "part.unknown.meaning": ["Overhead, free or unreadable", "額外空間、閒置或無法讀取"],
   absentKey: ["This key doesn't exist at this revision", "這個 key 在這個 revision 不存在"],
   absentKeyAdvice: ["Move the slider, or choose another key.", "請移動滑桿，或選擇其他 key。"],
   earlier: ["One revision back", "上一個 revision"],

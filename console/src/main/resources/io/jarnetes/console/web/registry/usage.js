@@ -8,6 +8,7 @@ import { moveByArrows } from "../ui/controls.js";
 import { Empty, Notice } from "../ui/states.js";
 
 const PARTS = /** @type {const} */ (["current", "history", "overhead", "free"]);
+const SALVAGED_PARTS = /** @type {const} */ (["current", "history", "unknown"]);
 const EVERY_MILLIS = 2000;
 
 /** What fills etcd: the picture of `jarnetes registry du`. */
@@ -72,21 +73,22 @@ export function UsagePanel() {
 
 /** @param {Api.Usage["parts"]} parts */
 function Parts(parts) {
+  const shown = [...(typeof parts.unknown === "number" ? SALVAGED_PARTS : PARTS)];
   return h(
     "div",
     { class: "usage-parts" },
     barOf(
-      PARTS.map((part) => [part, parts[part]]),
+      shown.map((part) => [part, parts[part] ?? 0]),
       parts.total,
     ),
     h(
       "dl",
       null,
-      PARTS.map((part) =>
+      shown.map((part) =>
         h(
           "div",
           { class: `part-${part}` },
-          h("dt", null, t(`part.${part}`), " ", h("strong", null, formatBytes(parts[part]))),
+          h("dt", null, t(`part.${part}`), " ", h("strong", null, formatBytes(parts[part] ?? 0))),
           h("dd", null, t(`part.${part}.meaning`)),
         ),
       ),

@@ -8,11 +8,15 @@ import java.util.List;
 
 /** The tables of {@code registry du}, each with its heading as the first row. */
 final class UsageText {
+    private static final List<String> PARTS_HEADING =
+            List.of("PART", "SIZE", "SHARE", "WHAT IT IS");
+
     private UsageText() {}
 
     static List<List<List<String>>> tables(Usage usage) {
+        Long unknown = usage.parts().unknown();
         return List.of(
-                parts(usage),
+                unknown == null ? parts(usage) : salvagedParts(usage.parts(), unknown),
                 rows("TYPE", usage.types()),
                 rows("NAMESPACE", usage.namespaces()),
                 rows("LARGEST KEYS", usage.keys()),
@@ -25,7 +29,7 @@ final class UsageText {
         String since =
                 usage.compacted() == 0 ? "never compacted" : "since revision " + usage.compacted();
         return List.of(
-                List.of("PART", "SIZE", "SHARE", "WHAT IT IS"),
+                PARTS_HEADING,
                 part(
                         "current",
                         parts.current(),
@@ -43,6 +47,17 @@ final class UsageText {
                         "headers and gaps in used pages; leases, members and users"),
                 part("free", parts.free(), total, "free pages; `etcdctl defrag` returns them"),
                 part("total", total, total, "the database, which etcd's quota limits"));
+    }
+
+    /** Gives no advice to compact or defragment, which would destroy what can be salvaged. */
+    private static List<List<String>> salvagedParts(Usage.Parts parts, long unknown) {
+        long total = parts.total();
+        return List.of(
+                PARTS_HEADING,
+                part("current", parts.current(), total, "the newest values that were found"),
+                part("history", parts.history(), total, "older values that were found"),
+                part("unknown", unknown, total, "overhead, free pages and unreadable pages"),
+                part("total", total, total, "what was read"));
     }
 
     private static List<String> part(String name, long bytes, long total, String meaning) {

@@ -11,14 +11,12 @@ import java.util.zip.CRC32C;
 
 /**
  * Finds the revisions of puts in the WAL. A page, or the guard of a later request, shows that a key
- * was written at some revision. If no gap and only one put can have done that, then that put did.
+ * was written at some revision. If the write can't lie in a gap and only one put fits, that put is
+ * anchored: it was stored at that revision.
  */
 final class Anchors {
     /** Keeps the search linear for a key that is written all the time. */
     private static final int MOST_CANDIDATES = 256;
-
-    /** A client that loses a conflict learns the current revision, so few guards are stale. */
-    private static final int MOST_STALE_GUARDS = 4;
 
     private static final int SEVERAL = -1;
 
@@ -32,7 +30,7 @@ final class Anchors {
     /** The rows of the puts, by key and step. */
     private final int[] byKey;
 
-    /** The same by key, hash of the value, and step. */
+    /** The rows of the puts, by key, hash of the value, and step. */
     private final int[] byValue;
 
     /** The rows from pages whose puts can be recognised by their values. */
@@ -73,12 +71,8 @@ final class Anchors {
         return i < gaps.length && gaps[i] < before && known.mayHaveWritten(gaps[i], revision);
     }
 
-    /**
-     * Anchors the puts whose values are in pages.
-     *
-     * @param lenient whether a few values of the tree may lack their puts, as damaged ones do
-     */
-    void byPages(Knowledge known, boolean lenient) {
+    /** Anchors the puts whose values are in pages. */
+    void byPages(Knowledge known) {
         long found = 0;
         long missed = 0;
         for (int row = witnesses.nextSetBit(0); row >= 0; row = witnesses.nextSetBit(row + 1)) {
@@ -96,7 +90,9 @@ final class Anchors {
                 }
             }
         }
-        known.require(missed <= (lenient ? found : 0));
+        // A damaged value matches no put. If most values match none, the WAL is from another
+        // history.
+        known.require(missed <= found);
     }
 
     /** The put that can have written a page's row; else {@link Rows#NONE} or {@link #SEVERAL}. */
@@ -133,21 +129,21 @@ final class Anchors {
                 && known.mayHaveWritten(step, revision);
     }
 
-    /** Anchors puts by later guards, assuming that a guard names a revision that its key had. */
-    void byGuards(Knowledge known) {
+    /** Anchors puts by an API server's later guards, which name revisions that their keys had. */
+    void byGuards(Knowledge known, ApiServerWrites apiServer) {
         BitSet open = new BitSet();
         int[] writesUpTo = new int[log.size()];
         for (int step = 1; step < log.size(); step++) {
             progress.reached(step, log.size());
             writesUpTo[step] = writesUpTo[step - 1] + (known.wrote(step) == Truth.YES ? 1 : 0);
-            if (log.guard(step) > 0 && !log.isGap(step)) {
+            if (log.guard(step) > 0 && apiServer.includes(step)) {
                 known.bound(step - 1, log.guard(step), Ranges.END);
                 if (!byGuard(known, step, writesUpTo)) {
                     open.set(step);
                 }
             }
         }
-        // Each anchor leaves fewer revisions to the gap before it, which may decide the next older.
+        // An anchor shows that the gap before it ended earlier, which may decide an older guard.
         IntBinaryOperator newestFirst = (a, b) -> Long.compare(log.guard(b), log.guard(a));
         for (int step : Ids.sort(open.stream().toArray(), newestFirst, progress)) {
             byGuard(known, step, writesUpTo);
@@ -205,42 +201,7 @@ final class Anchors {
         return log.guard(log.step(put));
     }
 
-    /** Assumes that a page's value, if one put from this step on has it, isn't from a gap. */
-    void limitGapsByPages(Knowledge known, int fromStep) {
-        for (int row = witnesses.nextSetBit(0); row >= 0; row = witnesses.nextSetBit(row + 1)) {
-            int put = putOf(known, row);
-            if (put > 0 && log.step(put) >= fromStep && isUnique(put) && guardOf(put) >= 0) {
-                limitGap(known, log.step(put), rows.revision(row));
-            }
-        }
-    }
-
-    private boolean isUnique(int put) {
-        int second = Ids.first(0, byValue.length, i -> content(byValue[i]) >= content(put)) + 1;
-        return second == byValue.length || content(byValue[second]) != content(put);
-    }
-
-    /** Assumes that a key whose guards keep rising after a gap was written after that gap. */
-    void limitGapsByGuards(Knowledge known, int fromStep) {
-        int previous = Rows.NONE;
-        int rises = 0;
-        long newest = 0;
-        for (int put : byKey) {
-            int step = log.step(put);
-            if (rows.key(put) != rows.key(previous) || gapBefore(step) >= log.step(previous)) {
-                rises = 0;
-                newest = 0;
-            }
-            if (log.guard(step) > newest && step >= fromStep) {
-                newest = log.guard(step);
-                if (++rises > MOST_STALE_GUARDS) {
-                    limitGap(known, step, newest);
-                }
-            }
-            previous = put;
-        }
-    }
-
+    /** Notes that all gaps before this step ended before this revision. */
     private void limitGap(Knowledge known, int step, long laterRevision) {
         int i = log.isGap(step) ? -1 : Arrays.binarySearch(gaps, gapBefore(step));
         for (; i >= 0 && known.most(gaps[i]) >= laterRevision; i--) {

@@ -86,7 +86,7 @@ final class ClusterLog {
         }
     }
 
-    /** A gap is split where the database stands, so that there is a step for that. */
+    /** Splits the gap at the database's applied index, because the replay loads the keys there. */
     private void gapUpTo(long index) {
         for (long end : new long[] {Math.min(appliedIndex, index), index}) {
             if (end > indexes.get(size - 1)) {

@@ -9,7 +9,7 @@ import java.util.Set;
 
 /** What a db file says besides its values. A new one stands for a missing file. */
 final class Database {
-    /** The revisions of which the tree may have had more than was found in it. */
+    /** The revisions whose writes may have been on lost pages of the tree. */
     final Ranges lost = new Ranges();
 
     /** The revisions that a restore with {@code --bump-revision} has skipped. */

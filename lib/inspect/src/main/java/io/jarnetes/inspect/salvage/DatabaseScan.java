@@ -127,7 +127,7 @@ final class DatabaseScan {
         return found;
     }
 
-    /** Takes the root page that has applied most. */
+    /** Searches all pages for the root with the highest applied index. */
     private void searchRoot() {
         searched = true;
         long best = -1;
@@ -249,7 +249,7 @@ final class DatabaseScan {
         }
     }
 
-    /** Returns the newest revision in them. */
+    /** Reads the leaves outside the tree, and returns their newest revision. */
     private long readLoosePages() {
         long newest = 0;
         for (long id = 0; id <= file.pages(); id++) {

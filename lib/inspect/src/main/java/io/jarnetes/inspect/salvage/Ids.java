@@ -3,7 +3,7 @@ package io.jarnetes.inspect.salvage;
 import java.util.function.IntBinaryOperator;
 import java.util.function.IntPredicate;
 
-/** Sorts and searches numbers that stand for larger things, which the JDK could do only boxed. */
+/** Sorts and searches ints with a comparator. The JDK would need to box them. */
 final class Ids {
     private Ids() {}
 
@@ -34,7 +34,10 @@ final class Ids {
         }
     }
 
-    /** The number from which on a test holds; {@code to} if it holds for none. */
+    /**
+     * A binary search for the first number for which the test holds; {@code to} if it holds for
+     * none.
+     */
     static int first(int from, int to, IntPredicate test) {
         int low = from;
         int high = to;

@@ -1,11 +1,13 @@
 package io.jarnetes.inspect.salvage;
 
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides as much as it can about the log. Replays and anchors take turns, since each gives the
- * other more to go on. Premises that lead to a contradiction are dropped with all their results.
+ * Works out which requests in the log succeeded, and at which revisions. Replays and anchors take
+ * turns, since each gives the other more to go on. Premises that lead to a contradiction are
+ * dropped with all their results.
  */
 final class Inference {
     /** Enough for a whole log, and to see whether the files fit together. */
@@ -13,21 +15,15 @@ final class Inference {
 
     private static final int MOST_ROUNDS = 8;
 
-    /** How much of the files is believed, from most to least. */
+    /** Which premises are used. Each level drops one more than the level before. */
     private enum Trust {
         ALL,
-        NO_EMPTY_BEGINNING,
-        NO_APPLIED_INDEX,
-        ONLY_THE_LOG
-    }
-
-    /** What is assumed about the clients if the facts leave questions open; see {@link Anchors}. */
-    private enum Assumption {
-        KUBERNETES,
-        /** The first requests in a log are the likeliest to repeat older ones. */
-        KUBERNETES_IN_SECOND_HALF,
-        UNIQUE_VALUES,
-        NONE
+        /** The store may have had keys before the WAL's first entry, as after a restore. */
+        WITHOUT_EMPTY_START,
+        /** The database may be wrong about the last entry that it has applied. */
+        WITHOUT_APPLIED_INDEX,
+        /** The database may be from another history. */
+        WITHOUT_DATABASE
     }
 
     private final ClusterLog log;
@@ -37,6 +33,7 @@ final class Inference {
     private final Anchors anchors;
     private Trust trust = Trust.ALL;
     private int rounds;
+    private boolean usedApiServerRules;
 
     Inference(ClusterLog log, Rows rows, Database db, Progress progress) {
         this.log = log;
@@ -48,21 +45,29 @@ final class Inference {
 
     Knowledge solve() {
         Knowledge proved = prove();
-        if (fitsDatabase() && !isDecided(proved)) {
-            for (Assumption assumption : Assumption.values()) {
-                Knowledge known = attempt(assumption, MOST_ROUNDS);
-                if (known != null) {
-                    return known;
-                }
+        if (!fitsDatabase() || isDecided(proved)) {
+            return proved;
+        }
+        ApiServerWrites apiServer = new ApiServerWrites(log, rows, progress);
+        if (IntStream.range(1, log.size()).anyMatch(apiServer::includes)) {
+            Knowledge known = attempt(apiServer, MOST_ROUNDS);
+            if (known != null) {
+                usedApiServerRules = true;
+                return known;
             }
         }
-        return proved;
+        return Objects.requireNonNullElse(attempt(null, MOST_ROUNDS), proved);
+    }
+
+    /** Whether the solution relies on {@link ApiServerWrites}. */
+    boolean usedApiServerRules() {
+        return usedApiServerRules;
     }
 
     private Knowledge prove() {
         for (Trust next : Trust.values()) {
             trust = next;
-            Knowledge known = attempt(Assumption.NONE, FIRST_ROUNDS);
+            Knowledge known = attempt(null, FIRST_ROUNDS);
             if (known != null) {
                 return known;
             }
@@ -78,14 +83,19 @@ final class Inference {
                                 known.stored(put) == Truth.MAYBE && log.isCommitted(log.step(put)));
     }
 
-    /** Whether the log continues the database where that says it does. */
-    boolean continuesDatabase() {
-        return trust.compareTo(Trust.NO_APPLIED_INDEX) < 0;
+    /** Whether the files contradict each other in any way. */
+    boolean droppedPremises() {
+        return trust != Trust.ALL;
+    }
+
+    /** Whether the database's applied index fits the log. */
+    private boolean continuesDatabase() {
+        return trust.compareTo(Trust.WITHOUT_APPLIED_INDEX) < 0;
     }
 
     /** Whether the log and the database can be of the same history. */
     boolean fitsDatabase() {
-        return trust != Trust.ONLY_THE_LOG;
+        return trust != Trust.WITHOUT_DATABASE;
     }
 
     private boolean beginsEmpty() {
@@ -97,9 +107,12 @@ final class Inference {
     }
 
     /** Returns null after a contradiction. */
-    private @Nullable Knowledge attempt(Assumption assumption, int mostRounds) {
+    private @Nullable Knowledge attempt(@Nullable ApiServerWrites apiServer, int mostRounds) {
         try {
             Knowledge known = premises();
+            if (apiServer != null) {
+                apiServer.confirmCreations(known);
+            }
             long before = -1;
             for (int round = 0;
                     round < mostRounds
@@ -110,11 +123,11 @@ final class Inference {
                 before = known.size();
                 replay(known, (_, _, _, _) -> {});
                 known.linkAll();
-                anchor(known, assumption, round == 0);
+                anchor(known, apiServer);
             }
             // Without the applied index, only common values tie the log to the database.
             known.require(
-                    trust != Trust.NO_APPLIED_INDEX
+                    trust != Trust.WITHOUT_APPLIED_INDEX
                             || log.puts().anyMatch(put -> known.twins.get(put) != Rows.NONE));
             known.freeze();
             return known;
@@ -136,22 +149,13 @@ final class Inference {
         return known;
     }
 
-    private void anchor(Knowledge known, Assumption assumption, boolean firstRound) {
-        boolean guards = assumption.compareTo(Assumption.UNIQUE_VALUES) < 0;
-        if (firstRound && assumption != Assumption.NONE) {
-            int from = assumption == Assumption.KUBERNETES_IN_SECOND_HALF ? log.size() / 2 : 0;
-            anchors.limitGapsByPages(known, from);
-            if (guards) {
-                anchors.limitGapsByGuards(known, from);
-            }
-            known.linkAll();
-        }
+    private void anchor(Knowledge known, @Nullable ApiServerWrites apiServer) {
         if (fitsDatabase()) {
-            anchors.byPages(known, assumption == Assumption.NONE);
+            anchors.byPages(known);
             known.linkAll();
         }
-        if (guards) {
-            anchors.byGuards(known);
+        if (apiServer != null) {
+            anchors.byGuards(known, apiServer);
             known.linkAll();
         }
     }

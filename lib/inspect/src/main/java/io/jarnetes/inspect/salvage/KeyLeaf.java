@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The elements of a leaf that are writes of etcd's bucket {@code key}.
  *
- * @param whole whether all of its elements are
+ * @param whole whether all elements of the leaf are such writes
  */
 record KeyLeaf(List<KeyLeaf.Write> writes, boolean whole) {
     private static final int REVISION_BYTES = 17;
@@ -67,7 +67,13 @@ record KeyLeaf(List<KeyLeaf.Write> writes, boolean whole) {
                                     && pair.createRevision() > 0
                                     && pair.createRevision() <= revision;
             Write write =
-                    new Write(revision, deletion, pair, suspect || !KeyValueCodec.isExact(pair));
+                    new Write(
+                            revision,
+                            deletion,
+                            pair,
+                            suspect
+                                    || !KeyValueCodec.isExact(pair)
+                                    || Garbage.isInside(pair.value()));
             boolean valid = write.isBump() ? !deletion : fits && pair.key().byteSize() > 0;
             return valid && revision > 0 ? write : null;
         } catch (BadPairException _) {

@@ -23,13 +23,13 @@ final class KeyStates {
     /** For a key in an unknown state, a mod revision that it can't have; 0 for none. */
     private final Column excluded = new Column();
 
-    /** For a key, the last step after which it existed, because that tried to create it. */
+    /** Each key's last attempted creation. Whether that step won or lost, the key existed then. */
     private final Column createdAt = new Column();
 
     /** The only step since then that may have deleted the key; 0 for none, -1 for several. */
     private final Column deletedAt = new Column();
 
-    /** A revocation may delete any key whose lease isn't known. */
+    /** The last step that may have revoked a lease, and so deleted any key in an unknown state. */
     private int revokedAt;
 
     private final Map<Long, Truth> leases = new HashMap<>();
@@ -59,8 +59,8 @@ final class KeyStates {
     }
 
     /**
-     * Takes the state of each key for which the database can't have lost a later write. That also
-     * shows what became of the key's last request.
+     * Copies each key's state from the database, unless a lost page may have had a later write. The
+     * state also shows whether the key's last request succeeded.
      */
     void load(Database db) {
         Column newest = new Column();
@@ -171,9 +171,8 @@ final class KeyStates {
         return attached.getOrDefault(lease, List.of());
     }
 
-    /** Evaluates a compare of the request at this step. */
-    Truth holds(Compare compare, int firstKey, int step) {
-        int[] keys = range(firstKey, compare.end());
+    /** Evaluates a compare of the request at this step, for the keys in its {@link #range}. */
+    Truth holds(Compare compare, int[] keys, int step) {
         boolean complete = allKeysKnown || compare.end().byteSize() == 0;
         if (keys.length == 0 && complete) {
             return compare.target() == Target.VALUE ? Truth.NO : within(compare, 0, 0);

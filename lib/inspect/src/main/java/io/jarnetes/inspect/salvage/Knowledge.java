@@ -41,7 +41,7 @@ final class Knowledge {
     /** The alarms from a step on, until the next gap or change of the alarms. */
     final Map<Integer, Set<Alarm>> alarmsFrom = new HashMap<>();
 
-    /** The steps from which on authentication was off, until the next gap or switch. */
+    /** Authentication was off from each of these steps until the next gap or switch. */
     final BitSet authOffFrom = new BitSet();
 
     /** For a put's row, the row of a page that has the same value, and a revision that fits. */

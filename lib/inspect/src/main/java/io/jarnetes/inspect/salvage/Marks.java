@@ -29,23 +29,13 @@ public record Marks(
         Provenance found = salvaged.provenance(pair);
         Provenance.Doubt doubt = found.doubt();
         return new Marks(
-                source(found.origin()),
+                found.origin().label(),
                 found.revisionKnown(),
                 pair.deleted() || (found.revisionKnown() && pair.created() > 0),
                 doubt != null,
                 doubt == null ? "" : doubt.text(),
                 found.mayBeOutdated(),
                 found.mayBeDeleted());
-    }
-
-    static String source(Provenance.Origin origin) {
-        return switch (origin) {
-            case TREE -> "database";
-            case UNREACHABLE_PAGE -> "unreachable pages";
-            case FREE_PAGE -> "free pages";
-            case WAL -> "WAL";
-            case INFERRED -> "inferred";
-        };
     }
 
     /** The revision as text, with a tilde if it is an estimate. */

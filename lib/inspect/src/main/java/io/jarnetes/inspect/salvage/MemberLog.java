@@ -22,10 +22,16 @@ final class MemberLog implements WalSalvage.Visitor {
     private long commit;
     private long unreadableBytes;
 
-    /** The commit index before the records that were lost since the last entry; else -1. */
+    /** If records were lost since the last entry, the commit index before that loss; else -1. */
     private long commitAtLoss = -1;
 
+    private boolean restored;
+
+    /** Whether the record of a restore may be among the lost ones. */
     private boolean maybeRestored;
+
+    /** 0 if it isn't known. */
+    private long clusterId;
 
     private MemberLog(MappedFiles files, Runnable onEntry) {
         this.requests = new Slices(files);
@@ -89,7 +95,7 @@ final class MemberLog implements WalSalvage.Visitor {
     @Override
     public void snapshot(long index, long term) {
         // Elected leaders have terms from 2 on. Only a restore writes a snapshot in term 1.
-        maybeRestored |= index > 0 && term == 1;
+        restored |= index > 0 && term == 1;
         int at = from(index);
         if (index > commit && (at == size || terms.get(at) != term)) {
             doubtAfter(commit);
@@ -103,6 +109,36 @@ final class MemberLog implements WalSalvage.Visitor {
         if (commitAtLoss < 0) {
             commitAtLoss = commit;
         }
+    }
+
+    @Override
+    public void cluster(long id) {
+        clusterId = clusterId == 0 ? id : clusterId;
+    }
+
+    /** Whether both WALs can be from one history. A restore can keep the cluster's ID. */
+    boolean agreesWith(MemberLog other) {
+        if (clusterId != other.clusterId && clusterId != 0 && other.clusterId != 0) {
+            return false;
+        }
+        boolean overlap = false;
+        for (int i = 0, j = 0; i < size; i++) {
+            while (j < other.size && other.index(j) < index(i)) {
+                j++;
+            }
+            if (j < other.size
+                    && other.index(j) == index(i)
+                    && isCommitted(i)
+                    && other.isCommitted(j)) {
+                if (terms.get(i) != other.terms.get(j)
+                        || request(i).mismatch(other.request(j)) >= 0) {
+                    return false;
+                }
+                overlap = true;
+            }
+        }
+        // A member that was restored alone starts at index 1, which the others may have purged.
+        return overlap || restored == other.restored || size == 0 || other.size == 0;
     }
 
     /** A database has applied only committed entries, and may know of more than the WAL does. */
@@ -143,6 +179,6 @@ final class MemberLog implements WalSalvage.Visitor {
     }
 
     boolean beginsEmpty() {
-        return size > 0 && index(0) == 1 && !maybeRestored;
+        return size > 0 && index(0) == 1 && !restored && !maybeRestored;
     }
 }

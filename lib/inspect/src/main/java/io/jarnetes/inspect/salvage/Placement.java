@@ -6,6 +6,7 @@ import io.jarnetes.inspect.salvage.Rows.Mark;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** Gives the WAL's writes their places in the history: known revisions, or else estimates. */
 final class Placement {
@@ -20,10 +21,10 @@ final class Placement {
     /** For each key, its oldest revision in the tree; 0 for none. */
     private final Column oldestInTree = new Column();
 
-    /** For each key, how many more deletions may be noted that may have deleted nothing. */
+    /** For each key, how many more undecided deletions get a row. */
     private final Column allowance = new Column();
 
-    /** The keys that had more such deletions. */
+    /** The keys with an undecided deletion that got no row. */
     private final BitSet overflowed = new BitSet();
 
     Placement(ClusterLog log, Rows rows, Database db, Progress progress) {
@@ -46,29 +47,58 @@ final class Placement {
         estimate();
         Replay replay = inference.replay(known, this::deletion);
         log.puts().forEach(row -> put(row, !replay.unknownValues.get(row)));
+        if (replay.skippedDeletions()) {
+            overflowed.set(0, rows.keyCount());
+            notes.add("The WAL has too many requests for ranges of keys to follow them all.");
+        }
         markRevoked(replay.revoked);
-        if (!inference.continuesDatabase()) {
+        if (!log.beginsEmpty()) {
+            notes.add(beginning());
+        }
+        if (inference.usedApiServerRules()) {
+            notes.add(
+                    "Which of the WAL's requests succeeded was deduced from how an API server writes. That can be wrong if another program has written its keys.");
+        }
+        if (inference.droppedPremises()) {
             notes.add(
                     "The WAL doesn't fit the database: they may be of different times or clusters.");
         }
         return replay;
     }
 
-    /** Supposes that undecided requests succeeded, and that equal values are the same write. */
+    private String beginning() {
+        int lastLost = (int) IntStream.range(1, log.size()).takeWhile(log::isGap).count();
+        return "The WAL begins at revision %d%s. Values that were written earlier can only come from the database or an older backup."
+                .formatted(known.least(lastLost) + 1, known.isExact(lastLost) ? "" : " or later");
+    }
+
+    /** Estimates revisions as if undecided requests succeeded and equal values were one write. */
     private void estimate() {
+        Column twins = new Column();
         log.puts()
                 .filter(row -> known.stored(row) != Truth.NO && known.twins.get(row) != Rows.NONE)
-                .forEach(row ->
-                        estimates.set(log.step(row), rows.revision(known.twins.getInt(row))));
+                .forEach(row -> twins.set(log.step(row), rows.revision(known.twins.getInt(row))));
+        BitSet pinned = new BitSet();
+        long newestTwin = 0;
         long estimate = 0;
         for (int step = 0; step < log.size(); step++) {
-            long twin = estimates.get(step);
-            estimate =
-                    twin > 0
-                            ? Math.max(twin, estimate + (known.wrote(step) == Truth.YES ? 1 : 0))
-                            : estimate + (known.wrote(step) == Truth.NO ? 0 : 1);
+            estimate += known.wrote(step) == Truth.NO ? 0 : 1;
+            // A twin that is out of order belongs to a repeated request.
+            if (twins.get(step) > newestTwin) {
+                newestTwin = twins.get(step);
+                estimate = newestTwin;
+                pinned.set(step);
+            }
             estimate = Math.clamp(estimate, known.least(step), known.most(step));
             estimates.set(step, estimate);
+        }
+        // Failed requests were counted too, which must not move a write behind a later one.
+        for (int step = log.size() - 1; step > 0; step--) {
+            long latest =
+                    estimates.get(step)
+                            - (pinned.get(step) || known.wrote(step) == Truth.YES ? 1 : 0);
+            estimates.set(
+                    step - 1, Math.clamp(latest, known.least(step - 1), estimates.get(step - 1)));
         }
     }
 
@@ -127,7 +157,7 @@ final class Placement {
         }
     }
 
-    /** A replay can't delete keys of which it doesn't know that they have the lease. */
+    /** Marks values whose lease was revoked. The replay misses those that were put in a gap. */
     private void markRevoked(Map<Long, Integer> revoked) {
         for (int row = 1; row < rows.end(); row++) {
             Integer step = revoked.isEmpty() ? null : revoked.get(rows.lease(row));

@@ -24,22 +24,27 @@ public record Provenance(
 
     /** A write that was found in several places has the first of them. */
     public enum Origin {
-        TREE("the database's tree"),
+        TREE("database"),
         /** The tree is damaged, so the page may be in use or free. */
-        UNREACHABLE_PAGE("an unreachable page"),
-        FREE_PAGE("a free page"),
-        WAL("the WAL"),
+        UNREACHABLE_PAGE("unreachable pages"),
+        FREE_PAGE("free pages"),
+        WAL("WAL"),
         /** A deletion that must have happened, though its tombstone is gone. */
-        INFERRED("the key's later absence");
+        INFERRED("inferred");
 
-        private final String text;
+        private final String label;
 
-        Origin(String text) {
-            this.text = text;
+        Origin(String label) {
+            this.label = label;
         }
 
+        String label() {
+            return label;
+        }
+
+        /** For a sentence about where a value is from. */
         public String text() {
-            return text;
+            return "the " + label;
         }
     }
 

@@ -10,7 +10,7 @@ final class Ranges {
     /** Above all revisions, and small enough to calculate with. */
     static final long END = 1L << 61;
 
-    /** Beyond this many, a new range swallows the space before it. */
+    /** Beyond this many, a new range is merged with the one before it. */
     private static final int MOST_RANGES = 100_000;
 
     private final NavigableMap<Long, Long> ends = new TreeMap<>();

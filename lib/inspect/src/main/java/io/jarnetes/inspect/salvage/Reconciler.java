@@ -23,6 +23,8 @@ final class Reconciler {
     private int certain;
 
     private boolean treeHasOlder;
+    private boolean hasWrites;
+    private long corrected;
 
     /**
      * @param lost the revisions that damage has taken from both the database and the WAL
@@ -41,6 +43,7 @@ final class Reconciler {
         live = Rows.NONE;
         pending = Rows.NONE;
         treeHasOlder = false;
+        hasWrites = false;
         certain = Rows.NONE;
         for (int i = from; i < to; ) {
             int end = i + 1;
@@ -50,7 +53,24 @@ final class Reconciler {
             take(best(found, i, end), rows.origin(found[end - 1]) == Origin.WAL);
             i = end;
         }
+        if (!hasWrites && pending != Rows.NONE) {
+            keepName();
+        }
         endValue(Rows.NONE);
+    }
+
+    /** A deletion is all that is left of this key. It still tells the user what is lost. */
+    private void keepName() {
+        if (rows.origin(pending) == Origin.INFERRED && rows.doubt(pending) == null) {
+            // The key may not have existed.
+            rows.setDoubt(pending, Doubt.UNDECIDED);
+        }
+        history.accept(pending);
+    }
+
+    /** How many of the tree's values were replaced, because the WAL has other bytes. */
+    long corrected() {
+        return corrected;
     }
 
     private boolean isCopy(int row, int other) {
@@ -68,6 +88,7 @@ final class Reconciler {
             boolean inTree = rows.is(best, Mark.IN_TREE) || rows.is(row, Mark.IN_TREE);
             boolean same = rows.value(row).mismatch(rows.value(best)) < 0;
             if (rows.origin(row) == Origin.WAL) {
+                corrected += !same && inTree ? 1 : 0;
                 best = same && rows.lease(row) == rows.lease(best) ? best : row;
                 rows.setDoubt(best, null);
                 disputed = false;
@@ -98,6 +119,7 @@ final class Reconciler {
         } else if (!repeatsLiveValue(row)) {
             endValue(row);
             history.accept(row);
+            hasWrites = true;
             live = deletion ? Rows.NONE : row;
             certain = rows.doubt(row) == null ? live : certain;
             treeHasOlder |= !deletion && rows.is(row, Mark.IN_TREE);
@@ -130,7 +152,7 @@ final class Reconciler {
                 || db.skipped.overlaps(revision, revision);
     }
 
-    /** Judges the live value, now that the key's next write is known, or that it has none. */
+    /** Marks the live value, given the key's next write or {@link Rows#NONE}. */
     private void endValue(int next) {
         if (live != Rows.NONE) {
             int deletion = deletionBefore(next);
@@ -193,7 +215,7 @@ final class Reconciler {
                 next == Rows.NONE
                         ? Ranges.END
                         : rows.revision(next) - (rows.is(next, Mark.ESTIMATED) ? 0 : 1);
-        // What a compaction has kept, it has kept with all later writes.
+        // If a compaction has kept a value, it has also kept the key's later writes.
         Ranges missing = rows.is(live, Mark.IN_TREE) ? lost : lostOrCompacted;
         long since = rows.revision(live) + (rows.is(live, Mark.ESTIMATED) ? 0 : 1);
         if (rows.is(live, Mark.FOLLOWED) || !missing.overlaps(since, until)) {

@@ -40,7 +40,7 @@ final class Refusals {
         }
     }
 
-    /** Notes how things stand now, and so since the last gap or change. */
+    /** Notes the current alarms and authentication. They have held since the last gap or change. */
     void learn(Set<Alarm> raised, boolean authOff) {
         known.alarmsFrom.putIfAbsent(alarmsSince, raised);
         recallAlarms(alarmsSince);
@@ -78,7 +78,7 @@ final class Refusals {
 
     /** Permissions aren't evaluated, so with authentication only anchors can decide. */
     Truth allows(LoggedRequest request) {
-        // Authentication needs a user, and adding one raises the revision above 1.
+        // Authentication needs a user, and adding one raises the auth revision above 1.
         boolean authOff = request.authRevision() == 1 || known.authOffFrom.get(authSince);
         Truth allowed =
                 Truth.yesOrMaybe(allAlarmsKnown && (authOff || request.op() instanceof Grant));

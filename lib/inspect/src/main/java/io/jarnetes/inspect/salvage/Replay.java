@@ -25,7 +25,10 @@ import java.util.Set;
  * start from an unknown state: what depends on that stays {@link Truth#MAYBE}.
  */
 final class Replay {
-    /** Takes the deletions. The fate of the puts is in the {@link Knowledge}. */
+    private static final long FREE_VISITS = 100_000;
+    private static final long VISITS_PER_ROW = 16;
+
+    /** Takes the deletions. Whether a put was stored is noted in the {@link Knowledge}. */
     interface Deletions {
         /**
          * @param applied whether the key is gone after this step
@@ -37,7 +40,7 @@ final class Replay {
     /**
      * A put or a delete in a request.
      *
-     * @param branch the same number for all that are executed together
+     * @param branch identifies its branch of a transaction
      * @param chosen whether the compares lead to it
      */
     private record Effect(Op op, int row, int branch, Truth chosen) {}
@@ -48,7 +51,7 @@ final class Replay {
     /** The leases that may have been revoked, with the last step that tried it. */
     final Map<Long, Integer> revoked = new HashMap<>();
 
-    /** The puts that kept a value which isn't known. */
+    /** The puts with {@code ignore_value} whose key's earlier value isn't known. */
     final BitSet unknownValues = new BitSet();
 
     final Refusals refusals;
@@ -63,11 +66,17 @@ final class Replay {
     private int nextRow;
     private int branches;
 
+    /** Undecided deletions remove no keys, so without a limit each could visit all keys again. */
+    private long visitsLeft;
+
+    private boolean skippedDeletions;
+
     Replay(ClusterLog log, Rows rows, Knowledge known, Deletions deletions) {
         this.log = log;
         this.rows = rows;
         this.known = known;
         this.deletions = deletions;
+        this.visitsLeft = FREE_VISITS + VISITS_PER_ROW * rows.end();
         this.refusals = new Refusals(known);
         this.keys = new KeyStates(log, rows, known);
     }
@@ -177,7 +186,7 @@ final class Replay {
             case Txn txn -> {
                 Truth holds = Truth.YES;
                 for (Compare compare : txn.compares()) {
-                    holds = holds.and(keys.holds(compare, rows.key(nextRow++), step));
+                    holds = holds.and(holds(compare, rows.key(nextRow++)));
                 }
                 valid =
                         planBranch(txn.success(), chosen.and(holds))
@@ -187,6 +196,29 @@ final class Replay {
             default -> {}
         }
         return valid.or(chosen.not());
+    }
+
+    private Truth holds(Compare compare, int firstKey) {
+        return visitsLeft < 0 && compare.end().byteSize() > 0
+                ? Truth.MAYBE
+                : keys.holds(compare, visit(firstKey, compare.end()), step);
+    }
+
+    private int[] visit(int firstKey, MemorySegment end) {
+        int[] range = keys.range(firstKey, end);
+        visitsLeft -= range.length;
+        return range;
+    }
+
+    private Truth skipDeletion() {
+        skippedDeletions = true;
+        keys = new KeyStates(log, rows, known);
+        return Truth.MAYBE;
+    }
+
+    /** Whether some deletions weren't followed, so that any key may be gone. */
+    boolean skippedDeletions() {
+        return skippedDeletions;
     }
 
     private Truth planBranch(List<Op> ops, Truth chosen) {
@@ -255,9 +287,12 @@ final class Replay {
 
     private Truth deleteRange(int firstKey, MemorySegment end, Truth applied) {
         boolean single = end.byteSize() == 0;
+        if (!single && visitsLeft < 0) {
+            return skipDeletion();
+        }
         boolean onlyCause = single && effects.size() == 1 && surelyWrote();
         Truth wrote = single || keys.allKeysKnown() ? Truth.NO : Truth.MAYBE;
-        for (int key : keys.range(firstKey, end)) {
+        for (int key : visit(firstKey, end)) {
             wrote = wrote.or(delete(key, applied, onlyCause ? Truth.YES : keys.exists(key)));
         }
         return wrote;
@@ -275,6 +310,10 @@ final class Replay {
     private Truth revoke(long lease, Truth allowed) {
         if (allowed.and(keys.hasLease(lease)) == Truth.NO) {
             return Truth.NO;
+        }
+        visitsLeft -= keys.attached(lease).size();
+        if (visitsLeft < 0) {
+            return skipDeletion();
         }
         Truth wrote = keys.allKeysKnown() ? Truth.NO : Truth.MAYBE;
         for (int row : keys.attached(lease)) {

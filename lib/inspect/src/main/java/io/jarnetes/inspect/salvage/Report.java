@@ -8,7 +8,6 @@ import java.util.Map;
  *
  * @param values the number of values from each origin that gave any, without deletions
  * @param uncertain how many of the values may never have been stored
- * @param estimatedRevisions how many of the values have no known revision
  * @param unreadablePages damaged or missing pages; a lower bound if branch pages are among them
  * @param lostRevisions revisions since the last compaction of which nothing was found
  * @param compacted the revision of the last compaction; 0 if none is known
@@ -17,7 +16,6 @@ import java.util.Map;
 public record Report(
         Map<Provenance.Origin, Long> values,
         long uncertain,
-        long estimatedRevisions,
         long pages,
         long unreadablePages,
         long walEntries,

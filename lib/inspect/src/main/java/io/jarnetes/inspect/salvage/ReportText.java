@@ -19,13 +19,16 @@ public final class ReportText {
         lines.addAll(report.notes());
         if (report.lostRevisions() > 0) {
             lines.add(
-                    "Lost revisions: %d, so objects may be missing."
+                    "The number of lost revisions is at least %d, so objects may be missing."
                             .formatted(report.lostRevisions()));
         }
         if (report.compacted() > 0) {
             lines.add(
                     "The history before revision %d was compacted, and may have gaps."
                             .formatted(report.compacted()));
+        }
+        if (!hasWal(report) && report.compacted() + report.unreadablePages() > 0) {
+            lines.add("If you have the member's data directory, name that: its WAL may have more.");
         }
         lines.addAll(marked(store));
         return lines;
@@ -35,20 +38,24 @@ public final class ReportText {
         String sources =
                 new TreeMap<>(report.values())
                         .entrySet().stream()
-                                .map(each -> Marks.source(each.getKey()) + " " + each.getValue())
+                                .map(each -> each.getKey().label() + " " + each.getValue())
                                 .collect(Collectors.joining(", "));
         return "Values by source: %s. Uncertain: %d.".formatted(sources, report.uncertain());
     }
 
+    private static boolean hasWal(Report report) {
+        return report.walEntries() + report.unreadableWalBytes() > 0;
+    }
+
     private static String unreadable(Report report) {
-        boolean hasWal = report.walEntries() + report.unreadableWalBytes() > 0;
-        return "Unreadable: %d of %d pages%s."
-                .formatted(
-                        report.unreadablePages(),
-                        report.pages(),
-                        hasWal
-                                ? ", and %d bytes of the WAL".formatted(report.unreadableWalBytes())
-                                : ". No WAL was read");
+        String pages = "%d of %d pages".formatted(report.unreadablePages(), report.pages());
+        String bytes = report.unreadableWalBytes() + " bytes of the WAL";
+        if (!hasWal(report)) {
+            return "Unreadable: %s. No WAL was read.".formatted(pages);
+        }
+        return report.pages() == 0
+                ? "Unreadable: %s. No database was read.".formatted(bytes)
+                : "Unreadable: %s, and %s.".formatted(pages, bytes);
     }
 
     /** A sentence for each mark that current keys have. */

@@ -22,7 +22,7 @@ final class Rows {
         DELETION,
         /** The row is a part of the history, not only a request in the WAL. */
         WRITTEN,
-        /** It is in the tree of the member that knows most. */
+        /** It is in the tree of the database that decides which keys exist. */
         IN_TREE,
         ESTIMATED,
         /** Its revision is an estimate that wasn't fitted to the database. */

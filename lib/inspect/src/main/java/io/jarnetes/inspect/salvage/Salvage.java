@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,7 +19,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The stages of a salvage: read the databases, read and replay the WALs, merge, and report. */
+/** The stages of a salvage: read the files, replay the WALs, merge, and report. */
 final class Salvage {
     /**
      * @param leases their times to live by their ids
@@ -47,7 +48,40 @@ final class Salvage {
         this.rows = new Rows(files);
     }
 
-    private void read(SalvagedStore.Member member) {
+    /** Reads the members whose WALs agree with most others, or else with the longest one. */
+    private void read(List<SalvagedStore.Member> members) {
+        Map<SalvagedStore.Member, MemberLog> all = new LinkedHashMap<>();
+        for (SalvagedStore.Member member : members) {
+            readIfThere(
+                    member.wal(),
+                    path -> all.put(member, MemberLog.read(path, files, progress, notes)));
+        }
+        MemberLog chosen =
+                all.values().stream()
+                        .filter(log -> log.size() > 0)
+                        .max(
+                                Comparator.<MemberLog>comparingLong(log ->
+                                                all.values().stream()
+                                                        .filter(log::agreesWith)
+                                                        .count())
+                                        .thenComparingLong(MemberLog::commit))
+                        .orElse(null);
+        for (SalvagedStore.Member member : members) {
+            MemberLog log = all.get(member);
+            if (log == null) {
+                readDatabase(member);
+            } else if (chosen == null || chosen.equals(log) || chosen.agreesWith(log)) {
+                logs.add(log);
+                readDatabase(member);
+            } else {
+                notes.add(
+                        "The member with the WAL %s was left out, because it may be from another cluster or restore. Salvage it by itself."
+                                .formatted(member.wal()));
+            }
+        }
+    }
+
+    private void readDatabase(SalvagedStore.Member member) {
         readIfThere(
                 member.database(),
                 path -> {
@@ -55,7 +89,6 @@ final class Salvage {
                             new DatabaseScan(path, files.map(path).bytes(), rows, progress);
                     databases.add(scan.read(member.checksumWrong(), notes));
                 });
-        readIfThere(member.wal(), path -> logs.add(MemberLog.read(path, files, progress, notes)));
     }
 
     private void readIfThere(@Nullable Path path, Consumer<Path> reader) {
@@ -70,7 +103,7 @@ final class Salvage {
     }
 
     Findings run(List<SalvagedStore.Member> members) {
-        members.forEach(this::read);
+        read(members);
         Database db = chooseDatabase();
         logs.forEach(log -> databases.forEach(log::confirm));
         progress.begin("Sorting the keys");
@@ -89,6 +122,7 @@ final class Salvage {
         noteGaps(log);
         progress.begin("Putting the history together");
         Timeline timeline = new Timeline(rows, db, lost, lostOrCompacted, progress);
+        noteDoubts(timeline);
         List<String> names =
                 alarms.stream()
                         .map(alarm -> alarm.corrupt() ? "CORRUPT" : "NOSPACE")
@@ -122,10 +156,6 @@ final class Salvage {
     }
 
     private void noteGaps(ClusterLog log) {
-        if (databases.isEmpty() && !log.beginsEmpty()) {
-            notes.add(
-                    "There is no database, so keys that were last written before the WAL begins are missing.");
-        }
         long missing =
                 IntStream.range(1, log.size())
                         .dropWhile(log::isGap)
@@ -137,6 +167,22 @@ final class Salvage {
         }
         if (log.endsInDamage()) {
             notes.add("The end of the WAL is damaged or missing.");
+        }
+    }
+
+    private void noteDoubts(Timeline timeline) {
+        if (timeline.corrected > 0) {
+            notes.add(
+                    "The database is damaged: it differs from the WAL in %d of its values. The WAL's are shown, but older values may be changed too."
+                            .formatted(timeline.corrected));
+        }
+        for (Provenance.Doubt doubt : Provenance.Doubt.values()) {
+            long count = timeline.values().filter(row -> rows.doubt(row) == doubt).count();
+            if (count > 0) {
+                notes.add(
+                        "Values marked \"uncertain, because %s\": %d."
+                                .formatted(doubt.text(), count));
+            }
         }
     }
 
@@ -153,7 +199,6 @@ final class Salvage {
         return new Report(
                 Collections.unmodifiableMap(values),
                 timeline.values().filter(row -> rows.doubt(row) != null).count(),
-                timeline.values().filter(row -> rows.is(row, Mark.ESTIMATED)).count(),
                 databases.stream().mapToLong(each -> each.pages).sum(),
                 databases.stream().mapToLong(each -> each.unreadablePages).sum(),
                 entries,

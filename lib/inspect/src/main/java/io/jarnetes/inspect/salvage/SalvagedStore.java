@@ -1,7 +1,5 @@
 package io.jarnetes.inspect.salvage;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import io.jarnetes.etcd.ctl.reader.KeyChange;
 import io.jarnetes.etcd.ctl.reader.Pair;
 import io.jarnetes.etcd.ctl.reader.ReadException;
@@ -10,7 +8,6 @@ import io.jarnetes.etcd.ctl.reader.WholeRevisions;
 import io.jarnetes.etcd.storage.mvcc.kv.MvccException;
 import io.jarnetes.inspect.InspectException;
 import io.jarnetes.inspect.salvage.Rows.Mark;
-import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -26,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * The history that is left in the files of one cluster's members. It has holes instead of a
  * compaction: each revision can be read, and shows the newest writes up to it that were found.
  *
- * <p>A value whose create revision is 0 is from the WAL, which told neither that nor its version.
+ * <p>If a value from the WAL has the create revision 0, that revision and its version are unknown.
  */
 public final class SalvagedStore implements StoreReader {
     /**
@@ -111,7 +108,7 @@ public final class SalvagedStore implements StoreReader {
     }
 
     private int keyFrom(String name) {
-        return read(() -> rows.keyFrom(MemorySegment.ofArray(name.getBytes(ISO_8859_1))));
+        return read(() -> rows.keyFrom(Slices.of(name)));
     }
 
     /** Returns -1 if there is no such key. */
@@ -229,7 +226,7 @@ public final class SalvagedStore implements StoreReader {
         }
     }
 
-    /** Only this also shows the values that may be of another history. */
+    /** Unlike the other methods, this one includes values that may be from another history. */
     @Override
     public void history(String key, Consumer<Pair> taker) {
         writes(key, 1, Ranges.END).forEach(row -> taker.accept(pair(row, true)));

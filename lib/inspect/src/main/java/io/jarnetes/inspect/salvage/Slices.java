@@ -24,6 +24,10 @@ final class Slices {
         lengths.set(index, slice.byteSize());
     }
 
+    static MemorySegment of(String text) {
+        return MemorySegment.ofArray(text.getBytes(ISO_8859_1));
+    }
+
     static byte[] bytes(MemorySegment slice) {
         return slice.toArray(ValueLayout.JAVA_BYTE);
     }

@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 
 /** The salvaged history, indexed by key and by revision. */
 final class Timeline {
+    /** See {@link Reconciler#corrected}. */
+    final long corrected;
+
     private final Rows rows;
     private final Column byKey = new Column();
 
@@ -40,7 +43,9 @@ final class Timeline {
                         kept.set(row);
                     }
                 };
-        reconcile(new Reconciler(rows, db, lost, lostOrCompacted, keep), progress);
+        Reconciler reconciler = new Reconciler(rows, db, lost, lostOrCompacted, keep);
+        reconcile(reconciler, progress);
+        corrected = reconciler.corrected();
         byRevision = Ids.sort(kept.stream().toArray(), this::compareRevisions, progress);
     }
 
@@ -64,7 +69,7 @@ final class Timeline {
         }
     }
 
-    /** A counting sort, which leaves little to the slower one. */
+    /** A counting sort by key, so that the merge sort after it has little to do. */
     private int[] groupedByKey() {
         int[] next = new int[rows.keyCount() + 1];
         written().forEach(row -> next[rows.key(row) + 1]++);
@@ -111,7 +116,7 @@ final class Timeline {
                 .toList();
     }
 
-    /** The writes of the first revision from this one on that has any. */
+    /** The writes of this revision, or else of the next revision that has any. */
     int[] next(long from) {
         int first = Ids.first(0, size, i -> rows.revision(byRevision[i]) >= from);
         int end = first;

@@ -2,6 +2,7 @@ package io.jarnetes.inspect.usage;
 
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What fills a store. Sizes are in bytes and count keys and values; names are printable text.
@@ -24,12 +25,19 @@ public record Usage(
         List<String> problems) {
 
     /**
-     * The first four add up to the total, which is the size that etcd compares with its quota.
+     * The parts add up to the total, which is the size that etcd compares with its quota.
      *
      * @param history replaced and deleted values
      * @param overhead the rest of the used pages: headers, gaps, leases, users and members
+     * @param unknown replaces the overhead and the free pages of a salvaged store; else null
      */
-    public record Parts(long current, long history, long overhead, long free, long total) {}
+    public record Parts(
+            long current,
+            long history,
+            long overhead,
+            long free,
+            @Nullable Long unknown,
+            long total) {}
 
     /**
      * @param rest the sum of those that aren't among the largest

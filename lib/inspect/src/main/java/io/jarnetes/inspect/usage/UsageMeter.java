@@ -126,9 +126,6 @@ public final class UsageMeter {
         store.values("", "", revision, pair -> addCurrent(pair, revision));
         written.values().forEach(this::rank);
 
-        // The file lacks the last few writes, which are only in the WAL yet.
-        long inUse = Math.max(size.inUse(), ofStore.bytes());
-        long total = Math.max(size.bytes(), inUse);
         Describer describer = new Describer(store, values);
         List<Rewritten> rewritten =
                 mostWritten.stream().map(key -> rewritten(key, oldest, describer)).toList();
@@ -137,18 +134,29 @@ public final class UsageMeter {
         return new Usage(
                 revision,
                 compacted,
-                new Parts(
-                        ofStore.current(),
-                        ofStore.history(),
-                        inUse - ofStore.bytes(),
-                        total - inUse,
-                        total),
+                parts(size),
                 largestTypes,
                 prefixes,
                 rows(namespaces.values()),
                 rows(largest),
                 rewritten,
                 problems);
+    }
+
+    private Parts parts(StoreReader.Size size) {
+        // The file lacks the last few writes, which are only in the WAL yet.
+        long inUse = Math.max(size.inUse(), ofStore.bytes());
+        long total = Math.max(size.bytes(), inUse);
+        return store instanceof SalvagedStore
+                ? new Parts(
+                        ofStore.current(), ofStore.history(), 0, 0, total - ofStore.bytes(), total)
+                : new Parts(
+                        ofStore.current(),
+                        ofStore.history(),
+                        inUse - ofStore.bytes(),
+                        total - inUse,
+                        null,
+                        total);
     }
 
     /** A write turns the value before it into history, and a deletion is history itself. */

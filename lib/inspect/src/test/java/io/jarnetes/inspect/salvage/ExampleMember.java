@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.etcd.proto.etcdserverpb.InternalRaftRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.Metadata;
 import io.jarnetes.etcd.proto.etcdserverpb.RequestHeader;
 import io.jarnetes.etcd.raft.message.Entry;
 import io.jarnetes.etcd.raft.message.EntryType;
@@ -115,9 +116,13 @@ final class ExampleMember implements AutoCloseable {
     }
 
     Path wal(Consumer<Wal> writer) {
+        return walOfCluster(1, writer);
+    }
+
+    Path walOfCluster(long id, Consumer<Wal> writer) {
+        byte[] metadata = Metadata.newBuilder().setNodeID(1).setClusterID(id).build().toByteArray();
         Path folder = dir.resolve("wal" + files++);
-        try (Wal wal =
-                Wal.create(Disk.real(), folder, new byte[] {8, 1}, new WalOptions(8192, true))) {
+        try (Wal wal = Wal.create(Disk.real(), folder, metadata, new WalOptions(8192, true))) {
             writer.accept(wal);
         }
         return folder;

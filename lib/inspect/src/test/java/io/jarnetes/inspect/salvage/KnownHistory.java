@@ -25,11 +25,13 @@ import org.jspecify.annotations.Nullable;
 /** Makes random requests, and works out what they store without using any of etcd's code. */
 final class KnownHistory {
     private static final long UNKNOWN_LEASE = 999_999;
+    private static final String API = "/registry/things/";
 
     private final RandomGenerator random;
     private final int keys;
     private final Map<String, NavigableMap<Long, Pair>> writes = new TreeMap<>();
     private final List<Long> leases = new ArrayList<>();
+    private final List<TxnRequest> updates = new ArrayList<>();
     private long revision = 1;
     private long compacted;
     private long serial;
@@ -68,8 +70,8 @@ final class KnownHistory {
             case 3 -> request.setDeleteRange(apply(deletion(key()), at).getRequestDeleteRange());
             case 4, 5, 6 -> request.setPut(apply(op(put(key())), at).getRequestPut());
             default -> {
-                boolean holds = random.nextInt(4) > 0;
-                TxnRequest txn = transaction(holds);
+                TxnRequest txn = repeatedOrNew();
+                boolean holds = holds(txn);
                 (holds ? txn.getSuccessList() : txn.getFailureList()).forEach(op -> apply(op, at));
                 request.setTxn(txn);
             }
@@ -98,37 +100,79 @@ final class KnownHistory {
         }
     }
 
+    /** Two clients can send the same update, and then the second one fails. */
+    private TxnRequest repeatedOrNew() {
+        if (!updates.isEmpty() && random.nextInt(8) == 0) {
+            return updates.remove(random.nextInt(updates.size()));
+        }
+        TxnRequest txn = transaction(random.nextInt(4) > 0);
+        if (holds(txn) && txn.getCompare(0).getModRevision() > 0 && txn.getFailureCount() == 1) {
+            updates.add(txn);
+        }
+        return txn;
+    }
+
+    private boolean holds(TxnRequest txn) {
+        Compare compare = txn.getCompare(0);
+        return compare.getModRevision() == guard(compare.getKey().toStringUtf8(), true);
+    }
+
+    /** An API server can name a stale revision, and other clients any revision. */
+    private long guard(String key, boolean fresh) {
+        if (fresh) {
+            Pair now = current(key);
+            return now == null ? 0 : now.revision();
+        }
+        if (!key.startsWith(API) && random.nextBoolean()) {
+            return random.nextLong(revision + 3);
+        }
+        List<Pair> had = of(key).values().stream().filter(pair -> !pair.deleted()).toList();
+        int chosen = random.nextInt(had.size() + 1);
+        return chosen == had.size() ? 0 : had.get(chosen).revision();
+    }
+
+    /** Like an API server, it takes the UID from the value that it has read, or makes a new one. */
+    private PutRequest object(String key, long guard) {
+        ByteString head = copyFromUtf8(Requests.object(serial));
+        Pair read = of(key).get(guard);
+        byte[] old = read == null ? null : read.value();
+        if (old != null && ByteString.copyFrom(old).startsWith(head.substring(0, 4))) {
+            head = ByteString.copyFrom(old, 0, head.size());
+        }
+        PutRequest put = put(key);
+        return put.toBuilder().setValue(head.concat(put.getValue())).build();
+    }
+
     /** Most are like an API server's: they compare the revision of the key that they write. */
-    private TxnRequest transaction(boolean holds) {
+    private TxnRequest transaction(boolean fresh) {
         String key = key();
-        Pair now = current(key);
-        long actual = now == null ? 0 : now.revision();
-        List<Long> wrong = new ArrayList<>(of(key).keySet());
-        wrong.addAll(List.of(0L, 1L));
-        wrong.removeIf(each -> each == actual);
+        long guard = guard(key, fresh);
         TxnRequest.Builder txn = TxnRequest.newBuilder();
         txn.addCompareBuilder()
                 .setKey(copyFromUtf8(key))
                 .setTarget(Compare.CompareTarget.MOD)
-                .setModRevision(holds ? actual : wrong.get(random.nextInt(wrong.size())));
+                .setModRevision(guard);
         switch (random.nextInt(10)) {
             case 0, 1 -> txn.addSuccess(deletion(key));
             case 2 -> txn.addSuccess(op(put(key))).addSuccess(op(put(key + "-twin")));
             case 3 -> txn.addSuccess(op(put(key()))).addFailure(op(put(key())));
-            default -> txn.addSuccess(op(put(key)));
+            default -> txn.addSuccess(op(key.startsWith(API) ? object(key, guard) : put(key)));
         }
         txn.addFailureBuilder().getRequestRangeBuilder().setKey(copyFromUtf8(key));
         return txn.build();
     }
 
     private String key() {
-        return "/registry/things/" + random.nextInt(keys);
+        int number = random.nextInt(keys);
+        return (number % 4 == 0 ? "/other/" : API) + number;
     }
 
     /** Each value is unique, and some are longer than a page. */
     private PutRequest put(String key) {
         byte[] value = new byte[8 + random.nextInt(random.nextInt(12) == 0 ? 14_000 : 700)];
         random.nextBytes(value);
+        // A last byte of 0 that is alone in its sector would look like a zeroed sector.
+        value[value.length - 1] |= 1;
         boolean leased = !leases.isEmpty() && random.nextInt(5) == 0;
         return PutRequest.newBuilder()
                 .setKey(copyFromUtf8(key))

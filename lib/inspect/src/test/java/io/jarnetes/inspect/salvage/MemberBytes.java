@@ -128,7 +128,15 @@ final class MemberBytes {
         byte[] bytes = segment.getValue();
         switch (fault) {
             case NONE -> {}
-            case PURGED -> wal.headMap(segment.getKey()).clear();
+            case PURGED -> {
+                // Upstream's WAL has only one segment here, so that loses its first records.
+                if (wal.size() == 1) {
+                    segment.setValue(
+                            Arrays.copyOfRange(
+                                    bytes, random.nextInt(bytes.length) & -8, bytes.length));
+                }
+                wal.headMap(segment.getKey()).clear();
+            }
             case FLIPPED_BIT ->
                     bytes[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(8));
             case ZEROED_SECTOR -> zeroSome(bytes, bytes.length, SECTOR_BYTES, random);

@@ -37,6 +37,11 @@ final class Requests {
                 .build();
     }
 
+    /** The beginning of an object in Kubernetes' protobuf, up to its UID. */
+    static String object(long uid) {
+        return "k8s\0\n\0\022\053\n\051\n\001a\052\044" + "%036d".formatted(uid);
+    }
+
     static InternalRaftRequest touch(String key) {
         return InternalRaftRequest.newBuilder()
                 .setPut(PutRequest.newBuilder().setKey(bytes(key)).setIgnoreValue(true))

@@ -11,7 +11,9 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -59,6 +61,7 @@ final class SalvagePromises {
         damaged.salvage(member, found::read);
 
         found.requireTrue();
+        found.requireDeletionsInPlace();
         // Nothing shows that a WAL once went on, so "current" ends where the files are known to
         // end.
         boolean hasEnd =
@@ -149,6 +152,36 @@ final class SalvagePromises {
                                             && real.withoutValue().equals(pair.withoutValue())),
                             "wrong version, creation or lease",
                             found);
+                }
+            }
+        }
+
+        /** A certain deletion really lies between the known revisions before and after it. */
+        void requireDeletionsInPlace() {
+            Map<String, Long> lastValues = new HashMap<>();
+            Map<String, Long> deletions = new HashMap<>();
+            for (Found found : writes.stream().filter(each -> each.marks().certain()).toList()) {
+                String key = found.pair().key();
+                if (found.pair().deleted()) {
+                    long earliest =
+                            history
+                                    .of(key)
+                                    .tailMap(lastValues.getOrDefault(key, 0L))
+                                    .values()
+                                    .stream()
+                                    .filter(Pair::deleted)
+                                    .mapToLong(Pair::revision)
+                                    .findFirst()
+                                    .orElse(0);
+                    holds(earliest > 0, "not deleted after the value before", found);
+                    deletions.put(key, earliest);
+                } else if (found.marks().revisionKnown()) {
+                    long revision = found.pair().revision();
+                    holds(
+                            deletions.getOrDefault(key, 0L) < revision,
+                            "not deleted before this value",
+                            found);
+                    lastValues.put(key, revision);
                 }
             }
         }

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -154,6 +155,33 @@ class SalvagedPagesTest {
         member.save("big", "newer");
         assertThat(history(member.salvage(file, member.wal(0)), "big"))
                 .containsExactly("2 v WAL", "4 newer WAL");
+    }
+
+    @Test
+    void garbageInAnOverflowPageIsToldFromBinaryData() throws IOException {
+        member.apply(put("big", "v " + "x".repeat(9000) + "middle" + "x".repeat(20_000)));
+        for (int offset : new int[] {0, 300}) {
+            for (int pages : new int[] {1, 3}) {
+                byte[] file = member.bytes();
+                byte[] noise = new byte[pages * PAGE];
+                new SplittableRandom(1).nextBytes(noise);
+                numbers(file).put(find(file, "middle") / PAGE * PAGE + offset, noise);
+                assertThat(history(member.salvage(file, null), "big"))
+                        .containsExactly(offset == 0 ? "2 v TREE DAMAGED" : "2 v TREE");
+            }
+        }
+    }
+
+    @Test
+    void aChangedByteThatTheWalCorrectsIsReported() throws IOException {
+        byte[] file = fill(member);
+        file[find(file, "key-50") + 100] = 'y';
+        SalvagedStore store = member.salvage(file, member.wal(0));
+        assertThat(history(store, "key-50")).containsExactly("50 v WAL");
+        assertThat(store.report().notes())
+                .singleElement()
+                .asString()
+                .contains("differs from the WAL in 1 of");
     }
 
     @Test

@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthEnableRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.InternalRaftRequest;
 import io.jarnetes.etcd.raft.message.ConfState;
+import io.jarnetes.etcd.raft.message.Entry;
 import io.jarnetes.etcd.raft.message.HardState;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.etcd.storage.wal.WalSalvage;
@@ -23,13 +24,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SalvagedWalTest {
+    private static final String API = "/kubernetes.io/";
+
     @TempDir Path dir;
     private ExampleMember member;
 
@@ -50,8 +55,10 @@ class SalvagedWalTest {
         Files.write(segment, bytes);
     }
 
+    /** Creates an object, and updates it seven times. */
     private void heartbeats() {
-        IntStream.range(0, 8).forEach(_ -> member.save("lease", "at" + member.store.revision()));
+        long uid = member.store.revision();
+        IntStream.range(0, 8).forEach(i -> member.save(API + uid, Requests.object(uid) + i));
     }
 
     @Test
@@ -105,46 +112,52 @@ class SalvagedWalTest {
 
     @Test
     void aPurgedWalIsDecidedByItsAnchors() throws IOException {
-        member.save("old", "1");
-        member.save("kept", "1");
+        member.save(API + "old", "1");
+        member.save(API + "kept", "1");
         heartbeats();
-        member.apply(when("kept", 0, put("kept", "exists")));
+        member.apply(when(API + "kept", 0, put(API + "kept", "exists")));
         heartbeats();
-        member.save("shop", "created");
-        member.save("shop", "updated");
-        member.apply(when("shop", 20, put("shop", "conflict")));
-        member.save("old", "2");
-        member.apply(when("old", 2, put("old", "conflict")));
-        member.remove("shop");
-        member.remove("old");
+        member.save(API + "shop", "created");
+        member.save(API + "shop", "updated");
+        member.apply(when(API + "shop", 20, put(API + "shop", "conflict")));
+        member.save(API + "old", "2");
+        member.apply(when(API + "old", 2, put(API + "old", "conflict")));
+        member.remove(API + "shop");
+        member.remove(API + "old");
         heartbeats();
         SalvagedStore both = member.salvage(member.withoutHistory(), member.wal(5));
         for (SalvagedStore store : List.of(both, member.salvage(null, member.wal(5)))) {
-            assertThat(history(store, "shop"))
+            assertThat(history(store, API + "shop"))
                     .containsExactly("20 created WAL", "21 updated WAL", "23 deleted WAL");
-            assertThat(history(store, "old")).containsExactly("22 2 WAL", "24 deleted WAL");
+            assertThat(history(store, API + "old")).containsExactly("22 2 WAL", "24 deleted WAL");
+            assertThat(String.join(" ", store.report().notes()))
+                    .contains("The WAL begins at revision 7 or later", "how an API server writes");
         }
-        assertThat(history(both, "kept")).containsExactly("3 1 TREE");
+        assertThat(history(both, API + "kept")).containsExactly("3 1 TREE");
     }
 
     @Test
     void anchorsReachBackToAWriteThatCannotHaveFailed() throws IOException {
         member.apply(put("purged", "1"), put("plain", "1"), delete("plain", ""));
-        IntStream.range(0, 30).forEach(i -> member.save("shop" + i, "created"));
-        IntStream.range(0, 30).forEach(i -> member.remove("shop" + i));
+        IntStream.range(0, 30).forEach(i -> member.save(API + "shop" + i, "created"));
+        IntStream.range(0, 30).forEach(i -> member.remove(API + "shop" + i));
         heartbeats();
         SalvagedStore store = member.salvage(member.withoutHistory(), member.wal(1));
-        assertThat(history(store, "shop0")).containsExactly("5 created WAL", "35 deleted WAL");
+        assertThat(history(store, API + "shop0"))
+                .containsExactly("5 created WAL", "35 deleted WAL");
     }
 
     @Test
     void aKeyWithAnUnknownLeaseCanBeCreatedAgain() throws IOException {
-        member.apply(grant(7), put("a", "leased", 7), put("plain", "1"));
-        member.apply(when("a", 0, put("a", "exists")), revoke(7), when("a", 0, put("a", "again")));
-        member.remove("a");
+        member.apply(grant(7), put(API + "a", "leased", 7), put("plain", "1"));
+        member.apply(
+                when(API + "a", 0, put(API + "a", "exists")),
+                revoke(7),
+                when(API + "a", 0, put(API + "a", "again")));
+        member.remove(API + "a");
         heartbeats();
         SalvagedStore store = member.salvage(member.withoutHistory(), member.wal(2));
-        assertThat(history(store, "a")).endsWith("5 again WAL", "6 deleted WAL");
+        assertThat(history(store, API + "a")).endsWith("5 again WAL", "6 deleted WAL");
     }
 
     @Test
@@ -154,6 +167,111 @@ class SalvagedWalTest {
         member.remove("a");
         assertThat(history(member.salvage(null, member.wal(1)), "a"))
                 .containsExactly("~ exists WAL UNDECIDED deleted?");
+    }
+
+    @Test
+    void aCreationIsCertainIfItsUidAppearsAgain() throws IOException {
+        IntFunction<String> json =
+                uid -> "{ \"uid\":1,\"metadata\":{\"uid\":\"%036d\"}}".formatted(uid);
+        member.save("/registry/old", json.apply(1));
+        member.apply(when("/registry/old", 0, put("/registry/old", json.apply(2))));
+        member.save("/registry/old", json.apply(1));
+        member.save("/registry/new", json.apply(3));
+        member.save("/registry/new", json.apply(3));
+        List.of("{ }", "{ broken", "k8s\0\n\177")
+                .forEach(value -> member.save("/registry/new", value));
+        SalvagedStore store = member.salvage(null, member.wal(1));
+        assertThat(history(store, "/registry/old"))
+                .hasSize(2)
+                .allMatch(line -> line.contains("UNDECIDED"));
+        assertThat(history(store, "/registry/new")).startsWith("4 { WAL", "5 { WAL");
+    }
+
+    @Test
+    void aDatabaseWithKeysFromBeforeAWholeWalIsReported() throws IOException {
+        member.apply(put("a", "1"));
+        Path folder =
+                member.wal(wal -> wal.save(new HardState(2, 0, 1), List.of(entry(2, 1, grant(1)))));
+        assertThat(member.salvage(member.bytes(), folder).report().notes())
+                .anyMatch(note -> note.contains("doesn't fit"));
+    }
+
+    @Test
+    void manyStaleRequestsProveNothing() throws IOException {
+        String key = "/registry/a";
+        IntStream.range(0, 10).forEach(i -> member.save(key, "stored" + i));
+        IntStream.range(2, 10).forEach(i -> member.apply(when(key, i, put(key, "stale" + i))));
+        assertThat(history(member.salvage(null, member.wal(10)), key))
+                .hasSize(8)
+                .allMatch(line -> line.contains("UNDECIDED"));
+    }
+
+    @Test
+    void theGuardsOfOtherClientsProveNothing() throws IOException {
+        member.save("a", "1");
+        heartbeats();
+        member.apply(when("a", 0, put("a", "exists")), when("a", 11, delete("a", "")));
+        assertThat(history(member.salvage(null, member.wal(1)), "a"))
+                .containsExactly("~ exists WAL UNDECIDED deleted?");
+    }
+
+    @Test
+    void aDeletionKeepsTheNameOfALostValue() throws IOException {
+        member.save("a", "purged");
+        member.remove("a");
+        member.apply(when("b", 0, put("b", "1")));
+        for (SalvagedStore store :
+                List.of(
+                        member.salvage(member.withoutHistory(), member.wal(1)),
+                        member.salvage(null, member.wal(1)))) {
+            assertThat(history(store, "a")).containsExactly("~ deleted INFERRED UNDECIDED");
+        }
+    }
+
+    @Test
+    void undecidedRangeDeletesAreFollowedOnlyUpToALimit() throws IOException {
+        List<Entry> entries =
+                IntStream.rangeClosed(1, 1000)
+                        .mapToObj(i ->
+                                entry(
+                                        2,
+                                        i,
+                                        i <= 500
+                                                ? put("k" + i, "1")
+                                                : delete(i < 1000 ? "k2" : "k1", "l")))
+                        .toList();
+        SalvagedStore store =
+                member.salvage(
+                        null, member.wal(wal -> wal.save(new HardState(2, 0, 500), entries)));
+        assertThat(store.report().notes()).anyMatch(note -> note.contains("too many"));
+        assertThat(history(store, "k1")).containsExactly("2 1 WAL deleted?");
+    }
+
+    @Test
+    void aMemberWithAnotherHistoryIsLeftOut() throws IOException {
+        member.apply(put("a", "1"), put("a", "2"), put("a", "3"));
+        List<Entry> longer =
+                IntStream.rangeClosed(1, 4).mapToObj(i -> entry(2, i, put("x", "1"))).toList();
+        Path forked = member.wal(wal -> wal.save(new HardState(2, 0, 4), longer));
+        Path foreign =
+                member.walOfCluster(
+                        2, wal -> wal.save(new HardState(2, 0, 4), longer.subList(3, 4)));
+        Path restored =
+                member.wal(wal -> {
+                    wal.save(new HardState(1, 0, 1), List.of(entry(1, 1, put("x", "1"))));
+                    wal.saveSnapshot(new WalSnapshot(1, 1, ConfState.EMPTY));
+                });
+        for (Path odd : List.of(forked, foreign, restored)) {
+            SalvagedStore store =
+                    member.salvage(
+                            Stream.of(odd, member.wal(1), member.wal(2))
+                                    .map(wal -> new SalvagedStore.Member(null, wal))
+                                    .toList());
+            assertThat(history(store, "x")).isEmpty();
+            assertThat(history(store, "a")).hasSize(2);
+            assertThat(store.report().notes())
+                    .anyMatch(note -> note.contains(odd + " was left out"));
+        }
     }
 
     @Test
@@ -198,7 +316,7 @@ class SalvagedWalTest {
         member.save("b", "damaged");
         IntStream.range(0, 30).forEach(i -> member.save("filler" + i, "x".repeat(1000)));
         heartbeats();
-        member.save("c", "1");
+        member.save(API + "c", "1");
         heartbeats();
         Path wal = member.wal(0);
         damage(wal, "damaged");
@@ -206,7 +324,7 @@ class SalvagedWalTest {
         SalvagedStore store = member.salvage(null, wal);
         assertThat(history(store, "a")).containsExactly("2 1 WAL outdated? deleted?");
         assertThat(history(store, "b")).isEmpty();
-        assertThat(history(store, "c")).containsExactly("42 1 WAL");
+        assertThat(history(store, API + "c")).containsExactly("42 1 WAL");
         assertThat(store.report().unreadableWalBytes()).isBetween(1L, 100L);
 
         store =
@@ -232,6 +350,8 @@ class SalvagedWalTest {
         SalvagedStore store = member.salvage(member.bytes(), folder);
         assertThat(history(store, "a")).containsExactly("2 1 TREE");
         assertThat(store.get("x", 0)).isNull();
-        assertThat(store.report().notes()).anyMatch(note -> note.contains("doesn't fit"));
+        assertThat(store.report().notes())
+                .anyMatch(note -> note.contains("doesn't fit"))
+                .anyMatch(note -> note.endsWith("another history of the cluster\": 2."));
     }
 }

@@ -22,6 +22,8 @@ public final class WalSalvage {
          */
         void entry(long index, long term, MemorySegment request);
 
+        void cluster(long id);
+
         void committed(long index);
 
         void snapshot(long index, long term);
@@ -119,6 +121,7 @@ public final class WalSalvage {
                 WalSnapshot snapshot = Codec.snapshot(record.data());
                 visitor.snapshot(snapshot.index(), snapshot.term());
             }
+            case Frame.METADATA -> visitor.cluster(new Fields(record.data()).number(2));
             default -> {}
         }
     }
