@@ -41,6 +41,7 @@ public final class Steps implements Progress, AutoCloseable {
     }
 
     /** Small work is slow only on a busy machine, and then only a terminal hears of it. */
+    @Override
     public void expect(long bytes) {
         large |= bytes > LARGE_BYTES;
     }

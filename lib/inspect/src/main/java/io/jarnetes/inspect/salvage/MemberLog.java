@@ -21,6 +21,7 @@ final class MemberLog implements WalSalvage.Visitor {
     private int size;
     private long commit;
     private long unreadableBytes;
+    private long requestBytes;
 
     /** If records were lost since the last entry, the commit index before that loss; else -1. */
     private long commitAtLoss = -1;
@@ -53,6 +54,8 @@ final class MemberLog implements WalSalvage.Visitor {
                 log.lost(0);
             }
             done[0]++;
+            // A segment's size says nothing, because most of it may be reserved space.
+            progress.expect(log.requestBytes);
         }
         if (log.endsInDamage()) {
             log.doubtAfter(log.commitAtLoss);
@@ -63,6 +66,7 @@ final class MemberLog implements WalSalvage.Visitor {
     @Override
     public void entry(long index, long term, MemorySegment request) {
         onEntry.run();
+        requestBytes += request.byteSize();
         if (index >= Ranges.END) {
             return;
         }
