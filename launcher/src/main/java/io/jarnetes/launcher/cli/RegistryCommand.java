@@ -53,7 +53,7 @@ public final class RegistryCommand extends OwnCommand {
             was before. Pipe that into
             `%s -f -`.
             With --output-dir it writes files, and prints commands that also restore field managers,
-            owners, retained volumes, a CRD's objects and their status.
+            owners, retained volumes, a CRD's objects and their status, and that undo later changes.
 
             OBJECT is a key, /registry/deployments/default/web, or what kubectl would take:
             deploy/web, deployments/default/web, deploy web, ns/shop.
@@ -84,7 +84,8 @@ public final class RegistryCommand extends OwnCommand {
     private final Flag<String> type = flags.string("type", "", "Only the changes of this type.");
     private final Flag<Boolean> all =
             flags.bool("all", false, "The changes of Leases, Events and heartbeats too.");
-    private final RegistryExport export = new RegistryExport(flags, namespace, revision, output);
+    private final RegistryExport export =
+            new RegistryExport(flags, snapshot, namespace, revision, output);
 
     public RegistryCommand() {
         super("registry", USAGE);

@@ -7,7 +7,6 @@ import io.jarnetes.inspect.export.Export;
 import io.jarnetes.inspect.export.ExportFolder;
 import io.jarnetes.inspect.export.ExportStream;
 import io.jarnetes.inspect.export.Request;
-import io.jarnetes.inspect.registry.Printable;
 import io.jarnetes.inspect.registry.Registry;
 import io.jarnetes.inspect.registry.RegistryOutput;
 import io.jarnetes.inspect.salvage.SalvagedStore;
@@ -19,12 +18,14 @@ import io.jarnetes.os.UserShell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The flags and the output of {@code jarnetes registry export}. */
 final class RegistryExport {
+    private final Flag<String> snapshot;
     private final Flag<String> namespace;
     private final Flag<Long> revision;
     private final Flag<String> output;
@@ -35,7 +36,12 @@ final class RegistryExport {
     private final Flag<String> folder;
 
     RegistryExport(
-            OwnFlags flags, Flag<String> namespace, Flag<Long> revision, Flag<String> output) {
+            OwnFlags flags,
+            Flag<String> snapshot,
+            Flag<String> namespace,
+            Flag<Long> revision,
+            Flag<String> output) {
+        this.snapshot = snapshot;
         this.namespace = namespace;
         this.revision = revision;
         this.output = output;
@@ -96,15 +102,7 @@ final class RegistryExport {
         if (uncertain.get() && !(registry.store() instanceof SalvagedStore)) {
             throw new UserException("--uncertain needs --salvage");
         }
-        Export export =
-                new Export(
-                        registry,
-                        request(words),
-                        () -> {
-                            if (invocation.stop().isDone()) {
-                                throw new UserException("interrupted");
-                            }
-                        });
+        Export export = select(registry, words, invocation);
         List<String> commands = List.of();
         if (!export.isEmpty() && (folder.changed() || export.needsFolder())) {
             commands = write(export, folder.changed() ? Path.of(folder.get()) : newFolder());
@@ -123,9 +121,30 @@ final class RegistryExport {
             commands.forEach((expected ? invocation.out() : invocation.err())::println);
         }
         requireComplete(export, invocation);
+        if (export.isEmpty()) {
+            throw new UserException("there is nothing to export; " + whereToLook(registry));
+        }
     }
 
-    private Request request(List<String> words) {
+    private Export select(Registry registry, List<String> words, Invocation invocation) {
+        Runnable checkStop =
+                () -> {
+                    if (invocation.stop().isDone()) {
+                        throw new UserException("interrupted");
+                    }
+                };
+        Export export = new Export(registry, request(words, folder.changed()), checkStop);
+        if (folder.changed() || !export.needsFolder()) {
+            return export;
+        }
+        if (export.hasSecrets()) {
+            throw new UserException(
+                    "a CRD with its objects needs a folder, which would have Secrets in plain text; name one with --output-dir");
+        }
+        return new Export(registry, request(words, true), checkStop);
+    }
+
+    private Request request(List<String> words, boolean intoFolder) {
         String word =
                 words.isEmpty() && namespace.changed()
                         ? "namespaces/" + namespace.get()
@@ -141,22 +160,34 @@ final class RegistryExport {
                 secrets.get(),
                 owned.get(),
                 uncertain.get(),
-                folder.changed());
+                intoFolder);
     }
 
     private static void requireComplete(Export export, Invocation invocation) {
         if (invocation.out().checkError()) {
             throw new UserException("the export is incomplete: standard output can't be written");
         }
-        if (!export.failures().isEmpty()) {
+        List<String> failures = export.failures();
+        if (!failures.isEmpty()) {
             throw new UserException(
                     (export.isEmpty() ? "" : "the export is incomplete: ")
-                            + export.failures().getFirst());
+                            + failures.getFirst()
+                            + (failures.size() > 1
+                                    ? " (%d objects are missing or incomplete)"
+                                            .formatted(failures.size())
+                                    : ""));
         }
-        if (export.isEmpty()) {
-            throw new UserException(
-                    "there is nothing to export; `jarnetes registry ls` shows what there is");
+    }
+
+    private String whereToLook(Registry registry) {
+        List<String> command = new ArrayList<>(List.of("jarnetes", "registry", "ls"));
+        if (snapshot.changed()) {
+            command.addAll(List.of("--snapshot", snapshot.get()));
         }
+        if (registry.store() instanceof SalvagedStore) {
+            command.add("--salvage");
+        }
+        return "`%s` shows what there is".formatted(ShellSyntax.current().line(command));
     }
 
     private static Path newFolder() {
@@ -172,13 +203,10 @@ final class RegistryExport {
         boolean batch = Platform.current().scriptShell() == UserShell.CMD;
         try {
             return new ExportFolder(export, dir, output.get().equals("json"), batch)
-                    .write().stream()
-                            .map(words ->
-                                    words.size() == 1
-                                            ? syntax.run(Path.of(words.getFirst()))
-                                            : syntax.line(words))
-                            .map(Printable::line)
-                            .toList();
+                    .write(words ->
+                            words.size() == 1
+                                    ? syntax.run(Path.of(words.getFirst()))
+                                    : syntax.line(words));
         } catch (IOException e) {
             throw new UserException(
                     "the export can't be written to %s (%s); name another folder with --output-dir"

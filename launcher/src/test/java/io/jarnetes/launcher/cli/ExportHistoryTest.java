@@ -77,7 +77,12 @@ class ExportHistoryTest extends WithEtcd {
         }
         store("namespaces/default", "v1 Namespace", "", "");
         now = save("now.db");
-        etcdctl("", "compact 17 --physical");
+        store(
+                "secrets/default/kept",
+                "v1 Secret",
+                ",'labels':{'owner':'helm','status':'uninstalled'}",
+                "");
+        etcdctl("", "compact 18 --physical");
     }
 
     @ParameterizedTest
@@ -91,6 +96,7 @@ class ExportHistoryTest extends WithEtcd {
                 "ls tk --deleted | tasks/shop/drop",
                 "export task/drop -n shop | lose their status, and may run again: tasks.example.com/shop/drop",
                 "export crd/tasks.example.com --rev 9 | with its objects: tasks.example.com (1)",
+                "export task/drop -n shop | lose fields that their CRD no longer has",
                 "export pvc/data -n shop | name: disk",
                 "export ns/shop | --deleted-since 9 exports them, and --rev 9 the state before: configmaps/shop/early",
                 "export ns/shop | outside of /registry/: /other/ (1)",
@@ -119,6 +125,11 @@ class ExportHistoryTest extends WithEtcd {
             })
     void refusals(String line, String expected) {
         assertThatThrownBy(() -> registry(line, "--snapshot", now)).hasMessageContaining(expected);
+    }
+
+    @Test
+    void aReleaseThatHelmHasKeptIsNotBeingDeleted() throws Exception {
+        assertThat(registry("export secret/kept")).contains("status: uninstalled");
     }
 
     @Test

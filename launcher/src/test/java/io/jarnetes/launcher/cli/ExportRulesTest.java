@@ -76,6 +76,11 @@ class ExportRulesTest extends WithEtcd {
                 "v1 ConfigMap",
                 "",
                 ",'data':{'a':'" + "x".repeat(300_000) + "'}");
+        store(
+                "services/endpoints/shop/orphan",
+                "v1 Endpoints",
+                ",'labels':{'endpoints.kubernetes.io/managed-by':'endpoint-controller'}",
+                "");
         store("configmaps/shop2/other", "v1 ConfigMap", "", "");
         store("namespaces/small", "v1 Namespace", "", "");
         store("serviceaccounts/small/default", "v1 ServiceAccount", ",'labels':{'a':'b'}", "");
@@ -117,7 +122,7 @@ class ExportRulesTest extends WithEtcd {
                         exported.values().stream()
                                 .flatMap(each -> each.findValuesAsString("volumeName").stream()))
                 .containsExactly("retained");
-        assertThat(notes).anyMatch(note -> note.contains("kubectl patch pv retained"));
+        assertThat(notes).anyMatch(note -> note.contains("kubectl patch pv/retained"));
     }
 
     @Test

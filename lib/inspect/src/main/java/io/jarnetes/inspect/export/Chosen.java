@@ -3,6 +3,7 @@ package io.jarnetes.inspect.export;
 import io.jarnetes.etcd.ctl.reader.Pair;
 import io.jarnetes.inspect.InspectException;
 import io.jarnetes.inspect.salvage.Provenance;
+import io.jarnetes.inspect.values.Ref;
 import io.jarnetes.inspect.values.RegistryNames;
 import java.util.HashSet;
 import java.util.Map;
@@ -14,12 +15,20 @@ import tools.jackson.databind.node.ObjectNode;
 /** Takes or leaves out each object that a request covers, and notes why. */
 final class Chosen {
     private static final String GENERATED = "left out, because controllers create them";
+    private static final String LOST = "lost, but of a type that controllers usually create";
+    private static final String HOOK = "left out, because Helm runs them to uninstall a release";
+    private static final String LATER =
+            "left out, because they began after that revision and would run again";
+
+    /** The reasons for which objects are named, and not only counted. */
+    private static final Set<String> NAMED = Set.of(LOST, HOOK, LATER);
 
     private final Lookup lookup;
     private final Request request;
     private final Notes notes;
     private final String namedType;
     private final Set<String> seen = new HashSet<>();
+    private final Set<String> namespacesWithPods = new HashSet<>();
     private final Map<String, Item> items = new TreeMap<>();
 
     Chosen(Lookup lookup, Request request, Notes notes) {
@@ -45,6 +54,14 @@ final class Chosen {
         return seen.contains(item.key());
     }
 
+    /** An object's namespace or CRD, if that is exported. */
+    @Nullable Item containerOf(Item item) {
+        Item namespace = items.get(lookup.key(Item.NAMESPACES, "", item.place().namespace()));
+        return namespace != null
+                ? namespace
+                : items.get(lookup.key(Item.CRDS, "", item.place().type()));
+    }
+
     /** Takes an object unless a rule leaves it out. */
     void offer(Item item) {
         if (!seen.add(item.key())) {
@@ -53,16 +70,23 @@ final class Chosen {
         String reason = reasonToLeaveOut(item);
         if (reason == null) {
             take(item);
-            return;
+        } else if (NAMED.contains(reason)) {
+            notes.name(reason, item);
+        } else {
+            notes.count(reason, item.place().type());
         }
-        notes.count(reason, item.place().type());
-        if (item.is("secrets") && item.place().name().startsWith("sh.helm.release.")) {
+        if (isUnwantedSecret(item) && item.place().name().startsWith("sh.helm.release.")) {
             notes.add("Helm keeps its releases in Secrets, and won't know them without --secrets");
         }
     }
 
     boolean isGenerated(Item item) {
-        return GENERATED.equals(reasonToLeaveOut(item));
+        String reason = reasonToLeaveOut(item);
+        return GENERATED.equals(reason) || LOST.equals(reason);
+    }
+
+    private boolean isUnwantedSecret(Item item) {
+        return item.is("secrets") && !request.secrets() && !item.is(namedType);
     }
 
     private @Nullable String reasonToLeaveOut(Item item) {
@@ -72,19 +96,27 @@ final class Chosen {
         if (!lookup.isOfCluster(item.key())) {
             return "left out, because they lie outside of " + lookup.registry().names().root();
         }
-        if (item.is("secrets") && !request.secrets() && !item.is(namedType)) {
+        if (isUnwantedSecret(item)) {
             return "left out without --secrets";
         }
         ObjectNode object = lookup.object(item);
         if (object == null) {
-            return lookup.pair(item) == null && Generated.probably(item)
-                    ? "lost, but of a type that controllers usually create"
-                    : null;
+            return lookup.pair(item) == null && Generated.probably(item) ? LOST : null;
         }
+        return reasonInValue(item, object);
+    }
+
+    private @Nullable String reasonInValue(Item item, ObjectNode object) {
         if (Generated.byController(item, object, lookup) && !isAwaitedByPod(item)) {
             return GENERATED;
         }
-        if (request.deletedSince() > 0 && item.is(Item.VOLUMES) && Volumes.isErased(object)) {
+        if (Ref.text(object, "/metadata/annotations/helm.sh~1hook").contains("-delete")) {
+            return HOOK;
+        }
+        if ((item.is("jobs") || item.is("pods")) && isCreatedLater(item)) {
+            return LATER;
+        }
+        if (request.deletedSince() > 0 && item.is(Item.VOLUMES) && Volumes.isErased(item, lookup)) {
             return "left out, because their storage was deleted with them";
         }
         return Generated.byOperator(item, object) && !request.owned()
@@ -92,24 +124,31 @@ final class Chosen {
                 : null;
     }
 
+    private boolean isCreatedLater(Item item) {
+        Pair pair = request.deletedSince() > 0 ? lookup.pair(item) : null;
+        return pair != null && pair.created() > request.deletedSince();
+    }
+
     /** Pods are refused until a controller creates this account. Their keys are offered first. */
     private boolean isAwaitedByPod(Item item) {
         return request.folder()
                 && item.isDefaultAccount()
-                && items.values().stream()
-                        .anyMatch(pod ->
-                                pod.is("pods")
-                                        && pod.place()
-                                                .namespace()
-                                                .equals(item.place().namespace()));
+                && namespacesWithPods.contains(item.place().namespace());
     }
 
     /** Takes an object that the user has named. */
     void take(Item item) {
         seen.add(item.key());
         Item usable = usable(item);
-        if (usable != null) {
-            items.put(item.key(), usable);
+        if (usable == null) {
+            return;
+        }
+        items.put(item.key(), usable);
+        if (item.is("pods")) {
+            namespacesWithPods.add(item.place().namespace());
+        }
+        if (isCreatedLater(usable)) {
+            notes.name("included, though they were created after that revision", item);
         }
     }
 
@@ -121,13 +160,16 @@ final class Chosen {
             notes.fail(item, "no value of %s has survived".formatted(item.name()));
             return null;
         }
-        while (!request.uncertain() && !provenance(pair).certain()) {
+        while (!request.uncertain() && !lookup.provenance(pair).certain()) {
+            if (lookup.provenance(pair).doubt() == Provenance.Doubt.DAMAGED) {
+                notes.fail(item, "the value of %s is on a damaged page".formatted(item.name()));
+            }
             item = lookup.previous(item);
             pair = lookup.pair(item);
             if (pair == null) {
-                notes.count(
+                notes.name(
                         "left out without --uncertain, because they may never have been stored",
-                        item.place().type());
+                        item);
                 return null;
             }
         }
@@ -147,13 +189,9 @@ final class Chosen {
             return false;
         }
         if (lookup.isSalvaged()) {
-            describe(item, provenance(pair));
+            describe(item, lookup.provenance(pair));
         }
         return true;
-    }
-
-    private Provenance provenance(Pair pair) {
-        return Provenance.of(lookup.registry().store(), pair);
     }
 
     private void describe(Item item, Provenance provenance) {

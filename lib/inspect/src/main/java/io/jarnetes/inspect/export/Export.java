@@ -54,6 +54,7 @@ public final class Export {
         chosen = new Chosen(lookup, request, notes);
         volumes = new Volumes(lookup, notes);
         named = new Selection(lookup, request, chosen, notes).run() && request.deletedSince() == 0;
+        new Related(lookup, chosen, notes).find();
         chosen.items().values().forEach(this::findNeeded);
         if (lookup.isSalvaged()) {
             notes.add("objects of which no trace has survived can't be counted");
@@ -90,6 +91,10 @@ public final class Export {
 
     public boolean isEmpty() {
         return chosen.items().isEmpty();
+    }
+
+    public boolean hasSecrets() {
+        return chosen.items().values().stream().anyMatch(item -> item.is("secrets"));
     }
 
     /** Whether it has a CRD and its objects. Pipelines rely on a stream for a named object. */
@@ -155,7 +160,8 @@ public final class Export {
             notes.name("needed, but not in the export", item);
             return null;
         }
-        notes.name("made up, without labels and annotations, because no value was found", item);
+        notes.name(
+                "made up, without labels and annotations, because no usable value was found", item);
         ObjectNode namespace =
                 JsonNodeFactory.instance
                         .objectNode()
@@ -174,6 +180,8 @@ public final class Export {
             lateStatus = custom(item, stored, manifest);
         } else if (item.is(Item.CLAIMS)) {
             volumes.adjust(item, stored, manifest);
+        } else if (item.is(Item.VOLUMES)) {
+            volumes.keepRetained(item, manifest);
         } else if (item.is(Item.CRDS) && stored.at("/status/storedVersions").size() > 1) {
             lateStatus =
                     stored.objectNode().set("storedVersions", stored.at("/status/storedVersions"));
@@ -203,11 +211,17 @@ public final class Export {
             }
             return null;
         }
+        ObjectNode unpruned = manifest.deepCopy();
         if (!type.serve(manifest)) {
             notes.fail(
                     item,
                     "%s is stored as %s, which its CRD doesn't serve, and can't be converted here"
                             .formatted(item.name(), Ref.text(stored, "/apiVersion")));
+        }
+        if (!unpruned.put("apiVersion", Ref.text(manifest, "/apiVersion")).equals(manifest)) {
+            notes.name(
+                    "these lose fields that their CRD no longer has; to keep them, export the earlier CRD with its objects",
+                    item);
         }
         return type.hasStatusSubresource(manifest) ? manifest.get("status") : null;
     }

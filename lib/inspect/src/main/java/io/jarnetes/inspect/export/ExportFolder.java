@@ -3,6 +3,8 @@ package io.jarnetes.inspect.export;
 import io.jarnetes.inspect.export.Export.Document;
 import io.jarnetes.inspect.registry.Printable;
 import io.jarnetes.inspect.registry.RegistryOutput;
+import io.jarnetes.inspect.salvage.ReportText;
+import io.jarnetes.inspect.salvage.SalvagedStore;
 import io.jarnetes.inspect.values.KeyText;
 import io.jarnetes.os.Platform;
 import java.io.BufferedOutputStream;
@@ -13,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -50,9 +53,10 @@ public final class ExportFolder {
     }
 
     /**
-     * @return the words of each command to run; a batch file is a command of one word
+     * @param quoting makes a command for the user's shell; a batch file is a command of one word
+     * @return the commands to run
      */
-    public List<List<String>> write() throws IOException {
+    public List<String> write(Function<List<String>, String> quoting) throws IOException {
         Platform.current().createPrivateDirectories(dir.resolve(Script.PARTS));
         List<Item> items = export.items();
         List<Item> crds = items.stream().filter(item -> item.is(Item.CRDS)).toList();
@@ -64,10 +68,25 @@ public final class ExportFolder {
         run("create", create);
         run("status", status);
         run("owners", owners);
-        Files.write(
-                newFile(dir.resolve("notes.txt")),
-                export.notes().lines(Integer.MAX_VALUE).stream().map(Printable::line).toList());
-        return commands;
+        if (export.hasSecrets()) {
+            export.notes().add("the folder has Secrets in plain text; delete it afterwards");
+        }
+        List<String> lines = commands.stream().map(quoting).map(Printable::line).toList();
+        writeNotes(lines);
+        return lines;
+    }
+
+    /** Whoever gets the folder hasn't seen the terminal. */
+    private void writeNotes(List<String> commandLines) throws IOException {
+        List<String> lines = new ArrayList<>();
+        if (export.lookup().registry().store() instanceof SalvagedStore store) {
+            lines.addAll(ReportText.of(store));
+        }
+        lines.addAll(export.notes().lines(Integer.MAX_VALUE));
+        lines.replaceAll(Printable::line);
+        lines.add("run these commands, in this order:");
+        lines.addAll(commandLines);
+        Files.write(newFile(dir.resolve("notes.txt")), lines);
     }
 
     /** A backup can't tell what the cluster still has, so the script looks. */
@@ -124,7 +143,26 @@ public final class ExportFolder {
         }
     }
 
+    /** This precedes the apply, because an added field may be invalid beside an old one. */
+    private void undo(List<Item> items) throws IOException {
+        Script undo = new Script(batch);
+        for (Item item : items) {
+            if (!export.lookup().isGoneOrGoing(item)) {
+                Document document = export.document(item);
+                String name = part("names", names(List.of(document.manifest())));
+                String result = part("patch", "");
+                undo.addIfExists(
+                        name,
+                        undo.render(name, part("template", Undo.template(document)), result),
+                        undo.jsonPatch(name, result));
+                export.notes().add("objects that still exist lose their later changes");
+            }
+        }
+        run("undo", undo);
+    }
+
     private void apply(String name, List<Item> items) throws IOException {
+        undo(items);
         Path file = step(name + "." + format);
         try (PrintStream out =
                 new PrintStream(
@@ -134,7 +172,7 @@ public final class ExportFolder {
             RegistryOutput output = new RegistryOutput(out, format, 0, false);
             for (Item item : items) {
                 Document document = export.document(item);
-                if (Manifest.hasDuplicates(document.manifest())) {
+                if (Manifest.needsCreate(document.manifest())) {
                     createIfMissing(create, document);
                 } else {
                     output.manifest(document.manifest());

@@ -52,8 +52,7 @@ public final class ExportStream {
                                                 List.of(
                                                         "kubectl",
                                                         "patch",
-                                                        "pv",
-                                                        volume.place().name(),
+                                                        "pv/" + volume.place().name(),
                                                         "--type=json",
                                                         "-p",
                                                         FREE))));
@@ -94,7 +93,18 @@ public final class ExportStream {
         }
         sinceNamespace++;
         describe(item, document);
+        if (hasChanged(document)) {
+            notes.name(
+                    "these have changed since; without --output-dir, they keep what was added",
+                    item);
+        }
         output.accept(document.manifest());
+    }
+
+    private boolean hasChanged(Document document) {
+        Item newest = document.item().at(export.lookup().registry().newest());
+        ObjectNode now = newest.equals(document.item()) ? null : export.lookup().object(newest);
+        return now != null && !Manifest.of(now).equals(Manifest.of(document.stored()));
     }
 
     private void describe(Item item, Document document) {
@@ -117,9 +127,9 @@ public final class ExportStream {
         if (item.isCustom() && document.lateStatus() != null) {
             notes.name("without --output-dir, these lose their status, and may run again", item);
         }
-        if (Manifest.hasDuplicates(document.manifest())) {
+        if (Manifest.needsCreate(document.manifest())) {
             notes.name(
-                    "server-side apply refuses a variable or port that is listed twice, so these need --output-dir",
+                    "server-side apply can't take a control character, or a variable or port that is listed twice, so these need --output-dir",
                     item);
         }
         if (GoJson.compact(document.manifest()).length > ANNOTATION_LIMIT_BYTES - 1024) {

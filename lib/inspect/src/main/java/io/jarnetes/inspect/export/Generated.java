@@ -15,6 +15,8 @@ final class Generated {
             Set.of(
                     "ipaddresses",
                     "ranges",
+                    "nodes",
+                    "certificatesigningrequests",
                     "csinodes",
                     "volumeattachments",
                     "resourceslices",
@@ -67,7 +69,7 @@ final class Generated {
             case "secrets" -> Manifest.isGeneratedToken(object);
             case "serviceaccounts" -> item.isDefaultAccount() && isUnedited(object);
             case Item.CLAIMS -> owner != null && Ref.text(owner, "/kind").equals("Pod");
-            case "endpoints" -> hasSelector(item, lookup);
+            case "endpoints" -> followsService(item, object, lookup);
             default -> owner != null && !isOperator(owner) && DEPENDENTS.contains(place.type());
         };
     }
@@ -77,7 +79,7 @@ final class Generated {
         return owner != null && isOperator(owner) && !DATA.contains(item.place().type());
     }
 
-    private static boolean hasSelector(Item endpoints, Lookup lookup) {
+    private static boolean followsService(Item endpoints, ObjectNode object, Lookup lookup) {
         String key =
                 lookup.key("services", endpoints.place().namespace(), endpoints.place().name());
         ObjectNode service = lookup.object(lookup.item(key, endpoints.revision()));
@@ -85,7 +87,11 @@ final class Generated {
             // A Service is deleted just before its Endpoints.
             service = lookup.object(lookup.last(key));
         }
-        return service != null && !service.at("/spec/selector").isEmpty();
+        return service != null
+                ? !service.at("/spec/selector").isEmpty()
+                : object.at("/metadata/labels").has("endpoints.kubernetes.io/managed-by")
+                        || Ref.text(object, "/metadata/managedFields/0/manager")
+                                .equals("kube-controller-manager");
     }
 
     private static @Nullable JsonNode controller(ObjectNode object) {

@@ -5,6 +5,7 @@ import io.jarnetes.etcd.ctl.reader.Pair;
 import io.jarnetes.etcd.ctl.reader.ReadException;
 import io.jarnetes.inspect.InspectException;
 import io.jarnetes.inspect.registry.Registry;
+import io.jarnetes.inspect.salvage.Provenance;
 import io.jarnetes.inspect.salvage.SalvagedStore;
 import io.jarnetes.inspect.values.KeyText;
 import io.jarnetes.inspect.values.Ref;
@@ -12,13 +13,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Reads objects in their served form, also those that have been deleted. */
-record Lookup(Registry registry) {
+final class Lookup {
     /** OpenShift's own API server keeps Routes and its other types here. */
     private static final String OPENSHIFT = "/openshift.io/";
+
+    private final Registry registry;
+
+    /** The history that was read last, because callers walk through it write by write. */
+    private final List<Pair> history = new ArrayList<>();
+
+    Lookup(Registry registry) {
+        this.registry = registry;
+    }
+
+    Registry registry() {
+        return registry;
+    }
 
     Item item(String key, long revision) {
         String root = registry.names().root();
@@ -89,18 +104,36 @@ record Lookup(Registry registry) {
             return item.at(revision < registry.oldest() ? 0 : revision);
         }
         List<Pair> writes = history(item);
-        int visible =
-                (int) writes.stream().filter(each -> each.revision() <= item.revision()).count();
-        int write = Objects.requireNonNullElse(item.write(), visible - 1) - 1;
+        int write = index(item) - 1;
         return write < 0 || writes.get(write).deleted()
                 ? item.at(0)
                 : new Item(item.key(), item.place(), revision, write);
     }
 
+    private int index(Item item) {
+        Integer write = item.write();
+        if (write != null) {
+            return write;
+        }
+        long visible =
+                history(item).stream().filter(each -> each.revision() <= item.revision()).count();
+        return (int) visible - 1;
+    }
+
     private List<Pair> history(Item item) {
-        List<Pair> writes = new ArrayList<>();
-        registry.store().history(item.key(), writes::add);
-        return writes;
+        if (history.isEmpty() || !history.getFirst().key().equals(item.key())) {
+            history.clear();
+            registry.store().history(item.key(), history::add);
+        }
+        return history;
+    }
+
+    Provenance provenance(Pair pair) {
+        return Provenance.of(registry.store(), pair);
+    }
+
+    boolean isGoneOrGoing(Item item) {
+        return !exists(item.key()) || Registry.isTerminating(object(item.at(registry.newest())));
     }
 
     /** Null if the key has no readable object at that revision. */
@@ -143,12 +176,28 @@ record Lookup(Registry registry) {
         return items;
     }
 
-    /** The keys in the history that were deleted, each just before its last deletion. */
-    List<Item> deleted() {
+    /**
+     * A type's keys in a namespace, or in all if that is empty; none if the user may not read them.
+     */
+    List<Item> existing(String type, String namespace) {
         List<Item> items = new ArrayList<>();
-        registry.deletions()
-                .all()
-                .forEach((key, revision) -> items.add(beforeDeletion(key, revision)));
+        String prefix = registry.names().prefix(type, namespace) + "/";
+        long newest = registry.newest();
+        try {
+            registry.store().keys(prefix, newest, pair -> items.add(item(pair.key(), newest)));
+        } catch (ReadException e) {
+            if (!e.isDenied()) {
+                throw e;
+            }
+        }
         return items;
+    }
+
+    /** The keys in the history that were deleted, each just before its last deletion. */
+    List<Item> deleted(Predicate<Item> scope) {
+        return registry.deletions().all().entrySet().stream()
+                .filter(each -> scope.test(item(each.getKey(), each.getValue() - 1)))
+                .map(each -> beforeDeletion(each.getKey(), each.getValue()))
+                .toList();
     }
 }

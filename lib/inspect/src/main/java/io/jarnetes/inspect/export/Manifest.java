@@ -17,6 +17,9 @@ import tools.jackson.databind.node.ObjectNode;
 final class Manifest {
     static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 
+    /** JSON may have these characters unescaped, but server-side apply reads it as YAML. */
+    static final Pattern NOT_YAML = Pattern.compile("[\\x7f-\\x9f\\x{fffe}\\x{ffff}]");
+
     private static final String TOKEN = "kubernetes.io/service-account-token";
 
     /** Token Secrets and volumes that a controller or admission has named. */
@@ -168,8 +171,12 @@ final class Manifest {
         removeEntries(claim.path("metadata"), "annotations", BINDING);
     }
 
-    /** Whether server-side apply refuses a built-in object that a create accepts. */
-    static boolean hasDuplicates(ObjectNode object) {
+    /** Whether server-side apply refuses or changes an object that a create accepts. */
+    static boolean needsCreate(ObjectNode object) {
+        return hasDuplicates(object) || NOT_YAML.matcher(object.toString()).find();
+    }
+
+    private static boolean hasDuplicates(ObjectNode object) {
         return ResourceTable.builtIn().group(group(object)).isPresent()
                 && LAX_LISTS.entrySet().stream()
                         .anyMatch(lax ->

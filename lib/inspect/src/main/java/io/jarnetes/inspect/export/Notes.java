@@ -22,7 +22,11 @@ final class Notes {
 
     /** Lists an object after a heading. */
     void name(String heading, Item item) {
-        named.computeIfAbsent(heading, _ -> new LinkedHashSet<>()).add(item.name());
+        name(heading, item.name());
+    }
+
+    void name(String heading, String name) {
+        named.computeIfAbsent(heading, _ -> new LinkedHashSet<>()).add(name);
     }
 
     void count(String heading, String type) {

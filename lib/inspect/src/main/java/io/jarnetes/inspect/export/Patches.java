@@ -62,11 +62,14 @@ final class Patches {
     }
 
     /** In JSON, two opening braces can only be part of a string. */
-    private static String literal(ObjectNode object) {
-        return json(object).replace("{{", "\\u007b\\u007b");
+    static String literal(JsonNode value) {
+        return json(value).replace("{{", "\\u007b\\u007b");
     }
 
-    static String json(ObjectNode object) {
-        return new String(GoJson.compact(object), StandardCharsets.UTF_8);
+    /** JSON that means the same if kubectl reads it as YAML. */
+    static String json(JsonNode value) {
+        return Manifest.NOT_YAML
+                .matcher(new String(GoJson.compact(value), StandardCharsets.UTF_8))
+                .replaceAll(found -> "\\\\u%04x".formatted((int) found.group().charAt(0)));
     }
 }

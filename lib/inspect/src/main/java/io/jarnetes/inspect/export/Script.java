@@ -24,17 +24,29 @@ final class Script {
 
     /** Adds commands, of which each runs only if the one before has succeeded. */
     void add(String... commands) {
-        lines.add(String.join(" && ", commands) + (batch ? " || set status=1" : " || status=1"));
+        lines.add(chain(commands));
+    }
+
+    /** Adds commands that run only if the object in a file exists. */
+    void addIfExists(String part, String... commands) {
+        lines.add(exists(part) + (batch ? " && (%s)" : " && { %s; }").formatted(chain(commands)));
+    }
+
+    private String chain(String... commands) {
+        return String.join(" && ", commands) + (batch ? " || set status=1" : " || status=1");
+    }
+
+    private String exists(String part) {
+        return kubectl("get", part) + (batch ? " >nul 2>&1" : " >/dev/null 2>&1");
     }
 
     /** Creates the object in a file unless it exists, and then runs another command. */
     String createIfMissing(String part, String then) {
-        return "%s >%s 2>&1 || (%s && %s)"
-                .formatted(
-                        kubectl("get", part),
-                        batch ? "nul" : "/dev/null",
-                        kubectl("create", part),
-                        then);
+        return "%s || (%s && %s)".formatted(exists(part), kubectl("create", part), then);
+    }
+
+    String jsonPatch(String object, String patch) {
+        return kubectl("patch", object) + " --type=json --patch-file " + path(patch);
     }
 
     /** The file both names the object and is the patch. */

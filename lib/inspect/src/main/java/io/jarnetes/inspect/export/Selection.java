@@ -4,17 +4,12 @@ import io.jarnetes.etcd.ctl.reader.Pair;
 import io.jarnetes.inspect.InspectException;
 import io.jarnetes.inspect.backup.Revisions;
 import io.jarnetes.inspect.registry.Registry;
-import io.jarnetes.inspect.salvage.Provenance;
 import io.jarnetes.inspect.salvage.SalvageHint;
 import io.jarnetes.inspect.values.KeyText;
 import io.jarnetes.inspect.values.RegistryNames;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** Finds the keys that a request covers, and the revision at which each was intact. */
 final class Selection {
@@ -23,6 +18,7 @@ final class Selection {
     private final Request request;
     private final Chosen chosen;
     private final Notes notes;
+    private final Deleted deleted;
 
     Selection(Lookup lookup, Request request, Chosen chosen, Notes notes) {
         this.lookup = lookup;
@@ -30,6 +26,7 @@ final class Selection {
         this.request = request;
         this.chosen = chosen;
         this.notes = notes;
+        deleted = new Deleted(registry, lookup, chosen, notes);
     }
 
     /**
@@ -48,7 +45,7 @@ final class Selection {
         Predicate<String> filter = registry.filter(request.word(), request.namespace());
         Predicate<Item> scope = item -> filter.test(item.key());
         if (request.deletedSince() > 0) {
-            deletedSince(scope);
+            deleted.offerSince(scope, request.deletedSince());
         } else {
             type(scope);
         }
@@ -57,13 +54,15 @@ final class Selection {
 
     private void object(Item named) {
         if (request.deletedSince() > 0) {
-            deletedSince(item -> item.key().equals(named.key()) || isInside(named, item));
+            deleted.offerSince(
+                    item -> item.key().equals(named.key()) || isInside(named, item),
+                    request.deletedSince());
             return;
         }
         if (request.revision() == 0
                 && lookup.isSalvaged()
                 && named.isContainer()
-                && isGoneOrGoing(named)) {
+                && lookup.isGoneOrGoing(named)) {
             salvage(named);
             return;
         }
@@ -76,7 +75,7 @@ final class Selection {
             lookup.all(item.revision()).stream()
                     .filter(each -> isInside(item, each))
                     .forEach(each -> content(item, each));
-            deletedEarlier(each -> isInside(item, each), item.revision());
+            deleted.nameEarlier(each -> isInside(item, each), item.revision());
         }
     }
 
@@ -110,6 +109,10 @@ final class Selection {
                             : "%s (if it was deleted before revision %d, where the history begins, use an earlier backup)"
                                     .formatted(message, oldest));
         }
+        if (!lookup.isGoneOrGoing(last)) {
+            predecessor(last);
+            return last;
+        }
         if (registry.lastIntact(key, last.revision()) == 0) {
             throw new InspectException(
                     "the deletion of %s began before revision %d, where the history begins; use an earlier backup, or --rev %d for what was left then%s"
@@ -120,14 +123,16 @@ final class Selection {
                                     SalvageHint.forCompacted(registry.store())));
         }
         Item intact = lookup.intact(last);
-        if (intact.revision() == registry.newest()) {
-            predecessor(intact);
-        } else if (!lookup.isSalvaged()) {
-            notes.add(
-                    "this is %s at revision %d, before its deletion began"
-                            .formatted(KeyText.of(key), intact.revision()));
+        if (!lookup.isSalvaged()) {
+            noteRevision(intact);
         }
         return intact;
+    }
+
+    private void noteRevision(Item intact) {
+        notes.add(
+                "this is %s at revision %d, before its deletion began"
+                        .formatted(KeyText.of(intact.key()), intact.revision()));
     }
 
     private void predecessor(Item item) {
@@ -154,7 +159,7 @@ final class Selection {
                 registry.names().type(request.word()).map(RegistryNames.Type::name).orElse("");
         if (request.revision() == 0 && type.contains(".")) {
             Item crd = lookup.last(lookup.key(Item.CRDS, "", type));
-            if (lookup.isSalvaged() && isGoneOrGoing(crd)) {
+            if (lookup.isSalvaged() && lookup.isGoneOrGoing(crd)) {
                 salvageContent(lookup.intact(crd), scope, chosen::offer);
                 return;
             }
@@ -163,7 +168,7 @@ final class Selection {
         List<Item> all = lookup.all(revision);
         all.stream().filter(scope).forEach(chosen::offer);
         for (Item item : all) {
-            Item container = containerOf(item);
+            Item container = chosen.containerOf(item);
             if (container != null && container.is(Item.CRDS)) {
                 content(container, item);
             } else if (container != null) {
@@ -172,83 +177,7 @@ final class Selection {
                         item.place().type());
             }
         }
-        deletedEarlier(scope, revision);
-    }
-
-    /** An object's namespace or CRD, if that is exported. */
-    private @Nullable Item containerOf(Item item) {
-        Item namespace =
-                chosen.items().get(lookup.key(Item.NAMESPACES, "", item.place().namespace()));
-        return namespace != null
-                ? namespace
-                : chosen.items().get(lookup.key(Item.CRDS, "", item.place().type()));
-    }
-
-    private void deletedSince(Predicate<Item> scope) {
-        long since = request.deletedSince();
-        Set<String> written = new TreeSet<>();
-        registry.store()
-                .replay(since, registry.newest(), write -> written.add(write.after().key()));
-        List<Item> items = written.stream().map(lookup::last).toList();
-        items.stream().filter(scope).forEach(this::offerIfDeleted);
-        items.stream()
-                .filter(item -> !scope.test(item) && containerOf(item) != null)
-                .forEach(this::offerIfDeleted);
-        // A user may have named the revision of the deletion, and not the one before it.
-        deletedEarlier(
-                item ->
-                        containerOf(item) != null
-                                || (scope.test(item) && item.revision() == since - 1),
-                since);
-    }
-
-    private void offerIfDeleted(Item last) {
-        boolean exists = lookup.exists(last.key());
-        Item intact = lookup.intact(last);
-        if (!exists || !intact.equals(last)) {
-            chosen.offer(intact);
-            doubtDeletion(last, !exists && isInferred(last));
-            return;
-        }
-        long deletion = registry.deletions().last(last.key());
-        if (deletion > request.deletedSince()) {
-            Item old = lookup.intact(last.at(deletion - 1));
-            if (chosen.isGenerated(old)) {
-                chosen.offer(old);
-            } else {
-                notes.name(
-                        "left out, because they were created again; export each by name with --rev",
-                        old);
-            }
-        }
-    }
-
-    /** Names what went before a revision, as with {@code helm uninstall} before a namespace. */
-    private void deletedEarlier(Predicate<Item> scope, long revision) {
-        List<Item> earlier =
-                lookup.deleted().stream()
-                        .filter(item -> item.revision() < revision && scope.test(item))
-                        .filter(item ->
-                                !chosen.hasSeen(item) && lookup.pair(item.at(revision)) == null)
-                        .filter(item -> !chosen.isGenerated(item))
-                        .map(lookup::intact)
-                        .sorted(Comparator.comparingLong(Item::revision))
-                        .toList();
-        for (Item item : earlier) {
-            notes.name(
-                    "left out, because they were deleted earlier; --deleted-since %1$d exports them, and --rev %1$d the state before"
-                            .formatted(earlier.getFirst().revision()),
-                    item);
-        }
-        if (registry.deletions().isDenied()) {
-            notes.add(
-                    "objects that were deleted earlier aren't counted, because this user may not watch all keys");
-        }
-    }
-
-    private boolean isGoneOrGoing(Item item) {
-        return !lookup.exists(item.key())
-                || Registry.isTerminating(lookup.object(item.at(registry.newest())));
+        deleted.nameEarlier(scope, revision);
     }
 
     private void salvage(Item named) {
@@ -267,35 +196,31 @@ final class Selection {
      */
     private void salvageContent(Item container, Predicate<Item> scope, Consumer<Item> taker) {
         Pair pair = lookup.pair(container);
-        long intactUntil = 0;
+        List<Item> live = lookup.all(registry.newest()).stream().filter(scope).toList();
+        // A container with content and without a deletion is only lost.
+        long intactUntil = container.revision() == 0 && !live.isEmpty() ? registry.newest() : 0;
         boolean exact = false;
         if (pair != null && !Registry.isTerminating(lookup.object(container))) {
             exact =
-                    Provenance.of(registry.store(), pair).revisionKnown()
-                            && !Provenance.of(registry.store(), pair).mayBeOutdated()
-                            && !isInferred(container);
+                    lookup.provenance(pair).revisionKnown()
+                            && !lookup.provenance(pair).mayBeOutdated()
+                            && !deleted.isInferred(container);
             intactUntil = exact ? container.revision() : pair.revision() - 1;
         }
-        lookup.all(registry.newest()).stream().filter(scope).map(lookup::intact).forEach(taker);
-        for (Item last : lookup.deleted()) {
-            if (last.revision() >= intactUntil && scope.test(last) && !lookup.exists(last.key())) {
+        if (exact) {
+            noteRevision(container);
+        }
+        live.stream().map(lookup::intact).forEach(taker);
+        for (Item last : lookup.deleted(scope)) {
+            if (last.revision() >= intactUntil && !lookup.exists(last.key())) {
                 taker.accept(lookup.intact(last));
-                doubtDeletion(last, !exact || isInferred(last));
+                boolean withContainer =
+                        exact
+                                || Registry.isTerminating(
+                                        lookup.object(container.at(last.revision())));
+                deleted.doubt(last, !withContainer || deleted.isInferred(last));
             }
         }
-        deletedEarlier(scope, intactUntil);
-    }
-
-    /** Whether the next write is a deletion whose real revision is lost. */
-    private boolean isInferred(Item item) {
-        Pair deletion = new Pair(item.key(), null, 0, item.revision() + 1, 0, 0);
-        return registry.deletions().last(item.key()) == deletion.revision()
-                && Provenance.of(registry.store(), deletion).origin() == Provenance.Origin.INFERRED;
-    }
-
-    private void doubtDeletion(Item item, boolean doubtful) {
-        if (doubtful && chosen.items().containsKey(item.key())) {
-            notes.name("may have been deleted earlier, on purpose", item);
-        }
+        deleted.nameEarlier(scope, intactUntil);
     }
 }

@@ -14,9 +14,27 @@ record Volumes(Lookup lookup, Notes notes) {
         return Ref.text(volume, "/spec/persistentVolumeReclaimPolicy").equals("Retain");
     }
 
-    /** For a deleted PV: only one that had a PVC is reclaimed. */
-    static boolean isErased(ObjectNode volume) {
-        return !isRetained(volume) && volume.at("/spec/claimRef").has("uid");
+    /** Only a PV that its PVC has released is reclaimed. */
+    static boolean isErased(Item item, Lookup lookup) {
+        ObjectNode last = lookup.object(lookup.last(item.key()));
+        return last != null
+                && !lookup.exists(item.key())
+                && !isRetained(last)
+                && !isBound(last)
+                && last.at("/spec/claimRef").has("uid");
+    }
+
+    private static boolean isBound(ObjectNode volume) {
+        return Ref.text(volume, "/status/phase").equals("Bound");
+    }
+
+    /** People rescue a PV with Retain after its deletion has begun. */
+    void keepRetained(Item item, ObjectNode manifest) {
+        ObjectNode last = lookup.object(lookup.last(item.key()));
+        if (last != null && isRetained(last) && !isRetained(manifest)) {
+            manifest.withObjectProperty("spec").put("persistentVolumeReclaimPolicy", "Retain");
+            notes.name("these keep their later reclaim policy, Retain", item);
+        }
     }
 
     /** The last known state of a PVC's PV, whose policy decides what happens to the data. */
@@ -59,18 +77,21 @@ record Volumes(Lookup lookup, Notes notes) {
             }
         } else if (claim.at("/metadata/annotations").has(BOUND)) {
             Manifest.unbind(manifest);
-            notes.add(
-                    "%s will get a new, empty volume, because %s %s"
-                            .formatted(
-                                    item.name(),
-                                    last.name(),
-                                    volume == null
-                                            ? "isn't in the history; its disk may still have the data"
-                                            : "isn't retained"));
+            notes.add(whyEmpty(volume, claim).formatted(item.name(), last.name()));
         } else {
             notes.add(
                     "%s will stay pending unless %s is available"
                             .formatted(item.name(), last.name()));
         }
+    }
+
+    /** A sentence with places for the names of the PVC and the PV. */
+    private static String whyEmpty(@Nullable ObjectNode volume, ObjectNode claim) {
+        if (volume == null) {
+            return "%s will get a new, empty volume, because %s isn't in the history; its disk may still have the data";
+        }
+        return isBound(volume) && volume.at("/spec/claimRef/uid").equals(claim.at("/metadata/uid"))
+                ? "%s will get a new, empty volume if the cluster lacks it; unless the PVC was deleted, its disk still has the data, so export and apply %s first"
+                : "%s will get a new, empty volume, because %s isn't retained";
     }
 }

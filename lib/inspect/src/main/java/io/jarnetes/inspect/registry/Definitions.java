@@ -33,6 +33,26 @@ record Definitions(Registry registry) {
         return found;
     }
 
+    boolean hasKeys(String prefix) {
+        List<Pair> first = new ArrayList<>();
+        try {
+            registry.store()
+                    .values(
+                            prefix,
+                            "",
+                            0,
+                            pair -> {
+                                first.add(pair);
+                                return false;
+                            });
+        } catch (ReadException e) {
+            if (!e.isDenied()) {
+                throw e;
+            }
+        }
+        return !first.isEmpty();
+    }
+
     /** Deleted and replaced CRDs, the newest first, and then the types that only objects show. */
     List<ObjectNode> former() {
         List<ObjectNode> found = new ArrayList<>();

@@ -22,7 +22,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -52,7 +51,9 @@ public final class Registry {
         this.store = store;
         this.values = values;
         Definitions definitions = new Definitions(this);
-        this.names = new RegistryNames(prefix, definitions::current, definitions::former);
+        this.names =
+                new RegistryNames(
+                        prefix, definitions::current, definitions::former, definitions::hasKeys);
     }
 
     public StoreReader store() {
@@ -95,24 +96,23 @@ public final class Registry {
         String parsed = KeyText.parse(word);
         String space = namespace.isEmpty() ? "default" : namespace;
         Predicate<String> exists = key -> store.get(key, revision) != null;
-        Optional<String> found = names.keys(parsed, space).stream().filter(exists).findFirst();
-        if (found.isPresent()) {
-            return found.get();
+        String likely = names.keys(parsed, space).getFirst();
+        if (exists.test(likely)) {
+            return likely;
         }
-        if (names.type(parsed.split("/", -1)[0])
-                .filter(type -> type.name().contains("."))
-                .isPresent()) {
+        boolean custom =
+                names.type(parsed.split("/", -1)[0]).filter(RegistryNames.Type::custom).isPresent();
+        if (custom) {
             // An earlier CRD may have had this name, in another group or with another scope.
             names.addFormer();
         }
         List<String> keys = names.keys(parsed, space);
+        Predicate<String> deleted = key -> keys.size() > 1 && deletions.last(key) > 0;
+        // A deletion must not hand the name over to an object of another group.
         return keys.stream()
-                .filter(exists)
+                .filter(custom && revision == 0 ? exists.or(deleted) : exists)
                 .findFirst()
-                .or(() ->
-                        keys.stream()
-                                .filter(key -> keys.size() > 1 && deletions.last(key) > 0)
-                                .findFirst())
+                .or(() -> keys.stream().filter(deleted).findFirst())
                 .orElse(keys.getFirst());
     }
 

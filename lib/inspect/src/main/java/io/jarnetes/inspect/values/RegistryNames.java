@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -24,6 +25,7 @@ public final class RegistryNames {
     private final List<Type> types = new ArrayList<>();
     private final Supplier<List<ObjectNode>> definitions;
     private final Supplier<List<ObjectNode>> former;
+    private final Predicate<String> hasKeys;
     private boolean complete;
     private boolean withFormer;
 
@@ -34,7 +36,11 @@ public final class RegistryNames {
      * @param aliases all names, in lower case
      * @param prefix the prefix of its keys, with a trailing slash
      */
-    public record Type(String name, List<String> aliases, boolean namespaced, String prefix) {}
+    public record Type(String name, List<String> aliases, boolean namespaced, String prefix) {
+        public boolean custom() {
+            return name.contains(".");
+        }
+    }
 
     /**
      * Where a key belongs.
@@ -50,16 +56,19 @@ public final class RegistryNames {
      * @param definitions the CustomResourceDefinitions in etcd
      */
     public RegistryNames(String prefix, Supplier<List<ObjectNode>> definitions) {
-        this(prefix, definitions, List::of);
+        this(prefix, definitions, List::of, _ -> false);
     }
 
     /**
      * @param former the definitions that are gone, which are read only if the others lack a name
+     * @param hasKeys tests a prefix; a folder such as {@code minions} needs no former definitions
      */
     public RegistryNames(
             String prefix,
             Supplier<List<ObjectNode>> definitions,
-            Supplier<List<ObjectNode>> former) {
+            Supplier<List<ObjectNode>> former,
+            Predicate<String> hasKeys) {
+        this.hasKeys = hasKeys;
         this.former = former;
         root = prefix + "/";
         this.definitions = definitions;
@@ -167,7 +176,7 @@ public final class RegistryNames {
             return known;
         }
         types();
-        if (named(name).isEmpty()) {
+        if (!withFormer && named(name).isEmpty() && !hasKeys.test(root + word + "/")) {
             addFormer();
         }
         return named(name);
@@ -202,6 +211,10 @@ public final class RegistryNames {
                 if (type.aliases().contains(name)) {
                     boolean lacksNamespace = type.namespaced() && !rest.contains("/");
                     keys.add(type.prefix() + (lacksNamespace ? namespace + "/" : "") + rest);
+                    if (!type.custom()) {
+                        // As in kubectl, a built-in type hides custom ones with its name.
+                        break;
+                    }
                 }
             }
         }

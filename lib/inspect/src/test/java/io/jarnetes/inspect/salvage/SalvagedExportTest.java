@@ -12,6 +12,7 @@ import io.jarnetes.inspect.values.Ref;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,12 +51,16 @@ class SalvagedExportTest {
     }
 
     private static String export(SalvagedStore store, boolean uncertain) {
+        return export(store, "ns/shop", 0, uncertain);
+    }
+
+    private static String export(SalvagedStore store, String word, long since, boolean uncertain) {
         Request request =
                 new Request(
-                        "ns/shop",
+                        word,
                         "",
                         0,
-                        0,
+                        since,
                         /* secrets= */ false,
                         /* owned= */ false,
                         uncertain,
@@ -82,6 +87,7 @@ class SalvagedExportTest {
         assertThat(export(member.salvage(member.withoutHistory(), member.wal(0)), false))
                 .contains(
                         "[shop, prices]",
+                        "at revision 6, before its deletion began",
                         "from the WAL: namespaces/shop, configmaps/shop/prices",
                         "before: configmaps/shop/early")
                 .doesNotContain("may");
@@ -116,7 +122,48 @@ class SalvagedExportTest {
                 .contains(
                         "[shop, committed]",
                         "--uncertain exports a newer value",
-                        "stored: configmaps (1)");
+                        "stored: configmaps/shop/b");
         assertThat(export(store, true)).contains("[shop, proposed, unborn]", "uncertain, because");
+    }
+
+    @Test
+    void aLostNamespaceWithContentIsNotDeleted() throws IOException {
+        member.save("/registry/configmaps/lost/old", map("old"));
+        member.save("/registry/configmaps/lost/live", map("live"));
+        member.remove("/registry/configmaps/lost/old");
+        assertThat(export(member.salvage(member.bytes(), null), "ns/lost", 0, false))
+                .contains("[lost, live]", "before: configmaps/lost/old");
+    }
+
+    @Test
+    void onlyADeletionBeforeThatOfTheNamespaceMayBeOnPurpose() throws IOException {
+        member.save("/registry/configmaps/lost/early", map("early"));
+        member.save("/registry/configmaps/lost/late", map("late"));
+        member.remove("/registry/configmaps/lost/early");
+        member.save(
+                "/registry/namespaces/lost",
+                object("Namespace", "deletionTimestamp", "2030-01-02T03:04:05Z"));
+        member.remove("/registry/configmaps/lost/late");
+        assertThat(export(member.salvage(member.bytes(), null), "ns/lost", 0, false))
+                .contains("early, late]", "on purpose: configmaps/lost/early\n");
+    }
+
+    @Test
+    void anUndecidedDeletionIsNamed() throws IOException {
+        member.save(MAPS + "a", map("a"));
+        member.remove(MAPS + "a");
+        Path wal = member.wal(log -> log.save(new HardState(2, 0, 3), member.entries));
+        assertThat(export(member.salvage(null, wal), "cm", 3, false))
+                .contains("may have been deleted; export each by name: configmaps/shop/a");
+    }
+
+    @Test
+    void aDamagedValueIsAFailure() throws IOException {
+        member.save(MAPS + "large", map("x".repeat(20_000)));
+        byte[] file = member.bytes();
+        int page = (ExampleMember.find(file, "xxxx") / 4096 + 2) * 4096;
+        Arrays.fill(file, page, page + 4096, (byte) 0);
+        assertThat(export(member.salvage(file, null), false))
+                .contains("missing or incomplete: configmaps/shop/large");
     }
 }

@@ -74,4 +74,18 @@ class RegistryNamesTest {
     void prefixes(String word, String namespace, String prefix) {
         assertThat(names.prefix(word, namespace)).isEqualTo(prefix);
     }
+
+    @Test
+    void aFolderWithKeysNeedsNoHistory() {
+        RegistryNames lazy =
+                new RegistryNames(
+                        "/registry",
+                        List::of,
+                        () -> {
+                            throw new AssertionError("the history was read");
+                        },
+                        "/registry/minions/"::equals);
+        assertThat(lazy.keys("minions/a", "shop")).containsExactly("/registry/minions/a");
+        assertThat(lazy.prefix("minions", "")).isEqualTo("/registry/minions");
+    }
 }

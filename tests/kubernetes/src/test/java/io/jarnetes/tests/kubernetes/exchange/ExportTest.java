@@ -79,6 +79,9 @@ class ExportTest {
                         "volume",
                         "volume-pipe",
                         "volume-deleted",
+                        "volume-owned",
+                        "client-change",
+                        "server-change",
                         "crd"));
     }
 
@@ -93,6 +96,7 @@ class ExportTest {
                         .findFirst()
                         .orElseThrow();
         cluster.etcdctl("snapshot save " + dir.resolve("backup.db"));
+        step(job, "hit", "after_backup");
         Path output = dir.resolve(job + ".out");
         boolean pipe = job.endsWith("pipe");
         String notes = registry(output, wanted + (pipe ? "" : " --output-dir=" + dir.resolve(job)));
@@ -191,6 +195,13 @@ class ExportTest {
         registry(file, "export ns/shop --secrets --output-dir=" + dir.resolve("shop"));
         step("shop", "hit", "sh -e " + file);
         assertThat(cluster.kubectl(KEPT)).isEqualTo(kept);
+        if (Sample.rounds("undo of all types", 0, 1) > 0) {
+            cluster.etcdctl("snapshot save " + dir.resolve("backup.db"));
+            cluster.kubectl(SHOP + "set env deploy/web sts/db ds/logs cj/nightly BAD=1");
+            registry(file, "export ns/shop --secrets --output-dir=" + dir.resolve("undo"));
+            step("shop", "hit", "sh -e " + file);
+            assertThat(cluster.kubectl(KEPT)).isEqualTo(kept);
+        }
     }
 
     /** With its old owner's UID, the garbage collector would delete the object again. */
