@@ -152,7 +152,8 @@ class RegistryCommandTest extends WithEtcd {
         Path keys = dir.resolve("keys.yaml");
         Files.writeString(keys, Files.readString(keys).replace("AAAA", "BBBB"));
         assertThatThrownBy(() -> registry("get secret/token", flag))
-                .hasMessageEndingWith("is the wrong key");
+                .hasMessageContainingAll(
+                        keys + " is the wrong key", "--encryption-provider-config");
     }
 
     @Test

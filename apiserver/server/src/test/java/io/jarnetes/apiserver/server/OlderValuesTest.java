@@ -40,11 +40,11 @@ class OlderValuesTest {
             String version = (words[3].equals("v1") ? "/api/" : "/apis/") + words[3];
             String stored =
                     """
-                    {"apiVersion":"%s","kind":"%s","metadata":{"name":"%s","namespace":"%s","uid":"u"},%s}
+                    {"kind":"%s","apiVersion":"%s","metadata":{"name":"%s","namespace":"%s","uid":"u"},%s}
                     """
                             .formatted(
-                                    words[1],
                                     words[2],
+                                    words[1],
                                     name,
                                     namespace,
                                     lines.get(1).replace("POD", POD));
@@ -105,6 +105,17 @@ class OlderValuesTest {
                                 .json());
                 assertThat(client.call("DELETE", one, ADMIN, "").status()).as(one).isEqualTo(200);
             }
+            // The decoder's own message would quote the value.
+            etcd.put(
+                    "/registry/secrets/default/bad",
+                    "{\"metadata\":{\"creationTimestamp\":\"hunter2\"}}".getBytes(UTF_8),
+                    0);
+            assertThat(
+                            client.call("GET", "/api/v1/namespaces/default/secrets/bad", ADMIN, "")
+                                    .json()
+                                    .toString())
+                    .contains("not a valid Secret")
+                    .doesNotContain("hunter2");
         }
     }
 }

@@ -216,11 +216,13 @@ final class TypeBuilder {
         String ref =
                 typed.ref().isEmpty() ? "" : Objects.requireNonNull(join.byClass.get(typed.ref()));
         List<String> like = likeV1(name, field.name());
+        // The models have one Java type for Time and MicroTime.
+        boolean micro = typed.type() == ScalarType.TIME && name.endsWith(".LeaseCandidateSpec");
         return field(
                 name,
                 field.name(),
                 typed.shape(),
-                typed.type(),
+                micro ? ScalarType.MICRO_TIME : typed.type(),
                 ref,
                 shapes.number(name, field.name()),
                 field.required(),

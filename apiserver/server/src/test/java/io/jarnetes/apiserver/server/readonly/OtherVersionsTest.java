@@ -139,7 +139,7 @@ class OtherVersionsTest {
                                 "coordination.k8s.io/v1alpha2",
                                 "LeaseCandidate",
                                 2,
-                                message(4, "1.32.0")))
+                                message(3, message(1, 1, 2, 6000), 4, "1.32.0")))
                 .put(
                         "storageversionmigrations/a",
                         stored(
@@ -185,6 +185,7 @@ class OtherVersionsTest {
                     apis/resource.k8s.io/v1/resourceslices/a /spec/devices/0/nodeName node-1
                     apis/resource.k8s.io/v1beta2/devicetaintrules/a /spec/taint/key hot
                     apis/coordination.k8s.io/v1beta1/namespaces/n/leasecandidates/a /spec/binaryVersion 1.32.0
+                    apis/coordination.k8s.io/v1beta1/namespaces/n/leasecandidates/a /spec/renewTime 1970-01-01T00:00:01.000006Z
                     apis/storagemigration.k8s.io/v1beta1/storageversionmigrations/a /spec/resource/resource pods
                     api/v1/namespaces/n/secrets/a /data/k AQID
                     api/v1/namespaces/n/secrets/a /metadata/generation 256

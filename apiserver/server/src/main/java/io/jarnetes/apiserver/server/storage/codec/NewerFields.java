@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.storage.codec;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.pki.SigningRequests;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -37,6 +38,28 @@ final class NewerFields {
             case "CertificateSigningRequest" -> signer(spec);
             default -> false;
         };
+    }
+
+    /**
+     * Whether {@link #addTo} may change an object. Pods and Nodes are too many to parse at each
+     * start, so their text is searched. No label or annotation can look like an array or a boolean.
+     */
+    static boolean mayLack(String kind, byte[] json) {
+        return switch (kind) {
+            case "Pod" -> {
+                String text = new String(json, StandardCharsets.ISO_8859_1);
+                yield lacksPlural(text, "podIP")
+                        || !(text.contains("\"enableServiceLinks\":true")
+                                || text.contains("\"enableServiceLinks\":false"));
+            }
+            case "Node" -> lacksPlural(new String(json, StandardCharsets.ISO_8859_1), "podCIDR");
+            case "Service", "PersistentVolumeClaim", "CertificateSigningRequest" -> true;
+            default -> false;
+        };
+    }
+
+    private static boolean lacksPlural(String json, String field) {
+        return json.contains('"' + field + '"') && !json.contains('"' + field + "s\":[");
     }
 
     private static boolean podIps(JsonNode node) {

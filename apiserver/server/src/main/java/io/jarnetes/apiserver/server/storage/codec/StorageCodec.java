@@ -132,7 +132,7 @@ public final class StorageCodec {
         // client could read a list or watch that contains it.
         if (!defaulted
                 && startsWith(value, hubHead)
-                && (recent.contains(value) || !othersDefaulted && codec.isWellTyped(value, hub))) {
+                && (recent.contains(value) || isComplete(value))) {
             return new Read(withoutNewline(value), false);
         }
         boolean binary = StoredDecoder.isProtobuf(value) || StoredDecoder.isCbor(value);
@@ -151,8 +151,15 @@ public final class StorageCodec {
             return new Read(
                     withoutNewline(codec.encodeCanonical(object, MediaType.JSON)), found.partial());
         } catch (DecodeException e) {
-            throw corrupt("it is not a valid " + hub.kind() + ": " + e.getMessage());
+            // The decoder's message may quote a Secret.
+            throw corrupt("it is not a valid " + hub.kind());
         }
+    }
+
+    private boolean isComplete(byte[] json) {
+        return !othersDefaulted
+                && !(builtIn && NewerFields.mayLack(hub.kind(), json))
+                && codec.isWellTyped(json, hub);
     }
 
     private ObjectNode tree(byte[] json) {

@@ -54,8 +54,10 @@ public final class StoredValues {
             new ServedForm(
                     codec, object -> defaults.get().apply(object), new Conversion(codec)::convert);
     private final Supplier<ProviderChain> keys;
+    private final @Nullable Path keyFile;
 
-    private StoredValues(Supplier<ProviderChain> keys) {
+    private StoredValues(Supplier<ProviderChain> keys, @Nullable Path keyFile) {
+        this.keyFile = keyFile;
         this.keys = keys;
     }
 
@@ -87,7 +89,7 @@ public final class StoredValues {
 
     /** For unencrypted values. */
     public static StoredValues inClear() {
-        return new StoredValues(() -> ProviderChain.IDENTITY);
+        return new StoredValues(() -> ProviderChain.IDENTITY, null);
     }
 
     /**
@@ -97,7 +99,7 @@ public final class StoredValues {
      */
     public static StoredValues decryptedBy(Path config) throws IOException {
         ProviderChain keys = keysIn(config);
-        return new StoredValues(() -> keys);
+        return new StoredValues(() -> keys, config);
     }
 
     /**
@@ -105,7 +107,7 @@ public final class StoredValues {
      * it keeps the keys that it has read last.
      */
     public static StoredValues following(Path config) {
-        return new StoredValues(new FollowedKeys(config)::current);
+        return new StoredValues(new FollowedKeys(config)::current, config);
     }
 
     private static final class FollowedKeys {
@@ -187,7 +189,9 @@ public final class StoredValues {
         }
         throw corrupt(
                 how
-                        + ", and the key of that name in the encryption configuration is the wrong key");
+                        + ", and the key of that name in "
+                        + keyFile
+                        + " is the wrong key; name another file with --encryption-provider-config");
     }
 
     private static StorageException corrupt(String why) {
