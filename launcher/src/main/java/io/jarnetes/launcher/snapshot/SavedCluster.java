@@ -11,6 +11,7 @@ import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.ExtraArgs;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.directory.Swap;
+import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,6 +19,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A backup that is to be restored, into a cluster or as a new one. */
@@ -117,7 +120,24 @@ public final class SavedCluster implements AutoCloseable {
                     keys,
                     CommandLines.ofLastStart(dir, remembered),
                     invocation);
+        } catch (RuntimeException e) {
+            throw explained(e);
         }
+    }
+
+    /** Only a restore reads the freelist, and etcdutl's error about it names a temporary copy. */
+    private RuntimeException explained(RuntimeException failure) {
+        Matcher damage =
+                Pattern.compile("corrupt at offset \\d+: ([^;]*)").matcher(Sentence.of(failure));
+        return damage.find()
+                ? new UserException(
+                        "%s is damaged: %s; `jarnetes open %s` still shows its objects"
+                                .formatted(
+                                        source,
+                                        damage.group(1),
+                                        ShellSyntax.current().quoted(source)),
+                        failure)
+                : failure;
     }
 
     private long revision() {

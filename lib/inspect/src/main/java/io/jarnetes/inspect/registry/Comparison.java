@@ -180,17 +180,17 @@ public final class Comparison {
                 // A value from the WAL may not tell when its key was created.
                 pair.created() == 0 ? "written" : event,
                 pair.key(),
-                deletion == null
-                        ? ""
-                        : "deleted at revision %s %s"
-                                .formatted(
-                                        Marks.revision(
-                                                deletion, marksOfDeletion(pair.key(), deletion)),
-                                        deletionTime(pair.key(), deletion))
-                                .strip());
+                deletion == null ? "" : earlierDeletion(pair.key(), deletion));
         if (Registry.isTerminating(object)) {
             terminating(pair, object);
         }
+    }
+
+    private String earlierDeletion(String key, long deletion) {
+        String revision = Marks.revision(deletion, marksOfDeletion(key, deletion));
+        String began = began(key, deletion);
+        return ("deleted at revision " + revision + " " + deletionTime(key, deletion)).strip()
+                + (began.isEmpty() ? "" : ", " + began);
     }
 
     private void terminating(Pair pair, @Nullable ObjectNode object) {

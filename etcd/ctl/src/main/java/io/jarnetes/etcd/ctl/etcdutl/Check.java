@@ -56,7 +56,12 @@ final class Check {
     private void report(String what) {
         problems.forEach(invocation.out()::println);
         if (!problems.isEmpty()) {
-            throw new ExitException(what + " is damaged: " + problems.size() + " problems");
+            throw new ExitException(
+                    what
+                            + " is damaged: "
+                            + problems.size()
+                            + (problems.size() == 1 ? " problem" : " problems")
+                            + "; `jarnetes open` with --salvage shows what is intact");
         }
         invocation.out().println(what + ": no problems found");
     }

@@ -188,7 +188,7 @@ class EtcdutlProgramTest {
         bytes[4 * 4096] ^= 1;
         Files.write(saved, bytes);
         assertThat(found || run("check", saved.toString()) == 1).isTrue();
-        assertThat(err.toString(UTF_8)).contains(saved + " is damaged: ");
+        assertThat(err.toString(UTF_8)).contains(saved + " is damaged: ", "--salvage");
     }
 
     @Test

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 /** A page of the file together with its overflow pages. Never modified. */
 final class Page implements TreePart {
     static final String ADVICE =
-            "stop the member, keep a copy of the file, and restore from a snapshot or let the"
-                    + " member rejoin its cluster";
+            "keep a copy of the file; if a member uses it, stop the member first, and then"
+                    + " restore from a snapshot or let the member rejoin its cluster";
 
     private final Path file;
     private final long offset;
