@@ -253,6 +253,7 @@
     <bouncycastle.version>1.86</bouncycastle.version>
     <cel.version>0.14.0</cel.version>
     <commonmark.version>0.33.0</commonmark.version>
+    <commons-compress.version>1.28.0</commons-compress.version>
     <dagger.version>2.60.1</dagger.version>
     <errorprone.version>2.50.0</errorprone.version>
     <fabric8.version>8.0.0</fabric8.version>
@@ -535,6 +536,11 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcpkix-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-compress</artifactId>
+        <version>${commons-compress.version}</version>
       </dependency>
       <dependency>
         <groupId>com.nimbusds</groupId>

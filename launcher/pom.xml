@@ -122,6 +122,7 @@
                   <exclude>org.codehaus.mojo:animal-sniffer-annotations</exclude>
                   <exclude>com.google.guava:listenablefuture</exclude>
                   <exclude>io.grpc:grpc-context</exclude>
+                  <exclude>commons-codec:commons-codec</exclude>
                 </excludes>
               </artifactSet>
               <filters>
@@ -148,6 +149,19 @@
                     <include>**/preact.module.js</include>
                     <include>**/hooks.module.js</include>
                     <include>**/LICENSE</include>
+                  </includes>
+                </filter>
+                <filter>
+                  <!-- Only what reading tar needs. OpenComparisonTest opens one with this jar. -->
+                  <artifact>org.apache.commons:commons-compress</artifact>
+                  <includes>
+                    <include>META-INF/*.txt</include>
+                    <include>org/apache/commons/compress/*</include>
+                    <include>org/apache/commons/compress/archivers/*</include>
+                    <include>org/apache/commons/compress/archivers/tar/*</include>
+                    <include>org/apache/commons/compress/archivers/zip/*Encoding*</include>
+                    <include>org/apache/commons/compress/archivers/zip/CharsetAccessor*</include>
+                    <include>org/apache/commons/compress/utils/*</include>
                   </includes>
                 </filter>
                 <filter>

@@ -25,6 +25,10 @@
       <artifactId>apiserver-server</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.jarnetes</groupId>
       <artifactId>tests-support</artifactId>
       <scope>test</scope>

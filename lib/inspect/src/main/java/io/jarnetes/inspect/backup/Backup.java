@@ -80,10 +80,17 @@ public final class Backup implements AutoCloseable {
             if (Files.isDirectory(source) && found.root().startsWith(name + "/")) {
                 invocation.err().println("Reading " + found.root());
             }
+            contents.skipped(chosen)
+                    .forEach(why -> invocation.err().println("Warning: skipped: " + why));
             opened =
                     salvage
                             ? salvage(chosen, contents, steps, invocation.err())
                             : newest(chosen, contents, steps, invocation.err());
+            // Without the keys of `up`, the folders etcd-N may be copies and not members.
+            StoppedMember member = opened.member();
+            if (chosen.size() > 1 && member != null && encryption() == null) {
+                invocation.err().println("Reading " + member.file().name());
+            }
         }
     }
 
@@ -109,7 +116,9 @@ public final class Backup implements AutoCloseable {
                     switch (damage) {
                         case REFUSE -> "; --salvage reads what is intact";
                         case REFUSE_WITHOUT_FLAG ->
-                                "; `jarnetes open BACKUP --salvage` shows what is intact";
+                                Advice.naming(
+                                        isStream(source) ? null : source,
+                                        "; `jarnetes open FILE --salvage` shows what is intact");
                         case SALVAGE -> "; what is left of it has no database and no WAL";
                     };
             throw new InspectException(e.getMessage() + advice);
@@ -145,13 +154,13 @@ public final class Backup implements AutoCloseable {
     /** Of the members that can be read, opens the one that knows most. */
     private static Opened newest(
             List<Found> chosen, Contents contents, Steps steps, PrintStream err) {
-        List<DamageException> faults = new ArrayList<>();
+        List<RuntimeException> faults = new ArrayList<>();
         List<StoppedMember> members = new ArrayList<>();
         for (Found each : chosen) {
             try {
                 members.add(StoppedMember.read(each, contents, steps));
-            } catch (DamageException e) {
-                faults.add(e);
+            } catch (DamageException | InspectException e) {
+                faults.add(ofOneMember(e));
             }
         }
         members.sort(Comparator.comparingLong(member -> -member.log().lastIndex()));
@@ -163,8 +172,8 @@ public final class Backup implements AutoCloseable {
                                 "Warning: reading %s, because %s%n",
                                 member.file().name(), fault.getMessage()));
                 return new Opened(store, member);
-            } catch (DamageException e) {
-                faults.add(e);
+            } catch (DamageException | InspectException e) {
+                faults.add(ofOneMember(e));
             }
         }
         throw faults.getFirst();
@@ -177,17 +186,38 @@ public final class Backup implements AutoCloseable {
                 .distinct()
                 .forEach(failure -> err.println("Warning: " + failure.getMessage()));
         List<SalvagedStore.Member> members = new ArrayList<>();
+        List<RuntimeException> faults = new ArrayList<>();
         for (Found each : chosen) {
-            Path database = each.database();
-            boolean wrong = false;
-            if (database != null) {
-                BackupFile file = new BackupFile(each.name(), database, steps);
-                file.requireUnused();
-                wrong = file.hasWrongHash();
+            try {
+                members.add(toSalvage(each, steps));
+            } catch (InspectException e) {
+                faults.add(ofOneMember(e));
             }
-            members.add(new SalvagedStore.Member(database, each.wal(), wrong));
         }
+        if (members.isEmpty()) {
+            throw faults.getFirst();
+        }
+        faults.forEach(fault -> err.println("Warning: skipped: " + fault.getMessage()));
         return new Opened(SalvagedStore.open(members, steps), null);
+    }
+
+    private static SalvagedStore.Member toSalvage(Found found, Steps steps) {
+        Path database = found.database();
+        boolean wrong = false;
+        if (database != null) {
+            BackupFile file = new BackupFile(found.name(), database, steps);
+            file.requireUnused();
+            file.requireReadable();
+            wrong = file.hasWrongHash();
+        }
+        return new SalvagedStore.Member(database, found.wal(), wrong);
+    }
+
+    private static RuntimeException ofOneMember(RuntimeException failure) {
+        if (!BackupFile.concernsOneMember(failure)) {
+            throw failure;
+        }
+        return failure;
     }
 
     public Path source() {
@@ -197,11 +227,6 @@ public final class Backup implements AutoCloseable {
     /** Closed with this backup. */
     public StoreReader store() {
         return opened.store();
-    }
-
-    /** The same as {@link #store} if it was salvaged, and otherwise null. */
-    public @Nullable SalvagedStore salvaged() {
-        return store() instanceof SalvagedStore salvaged ? salvaged : null;
     }
 
     /** The API server's encryption configuration, if the backup has it. */

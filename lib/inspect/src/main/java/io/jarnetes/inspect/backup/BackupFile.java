@@ -11,8 +11,10 @@ import io.jarnetes.etcd.storage.disk.DiskException;
 import io.jarnetes.etcd.storage.disk.FileLockedException;
 import io.jarnetes.inspect.InspectException;
 import io.jarnetes.text.Digests;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -113,6 +115,22 @@ public final class BackupFile {
         }
     }
 
+    void requireReadable() {
+        try {
+            new FileInputStream(database.toFile()).close();
+        } catch (IOException e) {
+            throw unreadable(e);
+        }
+    }
+
+    /** Whether other members are worth trying, as they aren't after a lock or Ctrl-C. */
+    static boolean concernsOneMember(RuntimeException failure) {
+        Throwable cause = failure.getCause();
+        return failure instanceof DamageException
+                || cause instanceof IOException
+                || cause instanceof DiskException && !(cause instanceof FileLockedException);
+    }
+
     /** Says what a failure of etcd's storage means for this file. */
     RuntimeException explain(Throwable failure) {
         return switch (failure) {
@@ -136,7 +154,8 @@ public final class BackupFile {
         };
     }
 
-    private static InspectException unreadable(IOException failure) {
-        return new InspectException(Sentence.of(failure), failure);
+    private InspectException unreadable(IOException failure) {
+        String file = failure instanceof FileSystemException ? "" : source + ": ";
+        return new InspectException(file + Sentence.of(failure), failure);
     }
 }

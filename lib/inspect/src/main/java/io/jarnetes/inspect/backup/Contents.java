@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -21,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Contents {
     private static final int NAMED = 10;
+    private static final int REFUSAL_LIMIT = 1000;
 
     /**
      * A snapshot, or a member's folder with {@code snap} and {@code wal}.
@@ -28,37 +28,68 @@ final class Contents {
      * @param wal a folder
      */
     record Found(String name, @Nullable Path database, @Nullable Path wal, boolean packed) {
-        /** The data directory of a member, or that of {@code up}. */
+        /** The data directory of a member, or that of {@code up}, which has etcd-1 to etcd-99. */
         String root() {
-            return name.replaceFirst("(/etcd-\\d+)?/member$", "");
+            return name.replaceFirst("(/etcd-[1-9]\\d?)?/member$", "");
+        }
+
+        /** Whether the name is that of this find, of a part of it, or of an archive around it. */
+        boolean overlaps(String other) {
+            return (name + "/").startsWith(other + "/") || other.startsWith(name + "/");
         }
     }
 
     final Map<String, Found> members = new TreeMap<>();
     final List<Found> snapshots = new ArrayList<>();
 
+    /** Files that may be databases with a destroyed beginning. They count if nothing else does. */
+    final List<Found> unrecognised = new ArrayList<>();
+
     /** Encryption keys and settings. */
     final Map<String, Path> extras = new HashMap<>();
 
-    /** The archives and entries that couldn't be read to their end. */
+    /** The files, folders and entries that couldn't be read to their end. */
     final Map<String, RuntimeException> failures = new LinkedHashMap<>();
 
     private final String source;
-    private @Nullable RuntimeException refusal;
+    private final Map<String, RuntimeException> refusals = new LinkedHashMap<>();
 
     Contents(String source) {
         this.source = source;
     }
 
-    /** Notes what to say if nothing is found. The first reason counts. */
-    void refuse(RuntimeException reason) {
-        if (refusal == null) {
-            refusal = reason;
+    /** Notes why a file that may be a backup isn't read. */
+    void refuse(String name, RuntimeException reason) {
+        if (refusals.size() < REFUSAL_LIMIT) {
+            refusals.putIfAbsent(name, reason);
         }
+    }
+
+    private Stream<Map.Entry<String, RuntimeException>> unread() {
+        return Stream.concat(failures.entrySet().stream(), refusals.entrySet().stream());
+    }
+
+    /** Why other files than the chosen ones weren't read. Any of them may be a newer backup. */
+    List<String> skipped(List<Found> chosen) {
+        List<String> all =
+                unread().filter(each ->
+                                chosen.stream().noneMatch(found -> found.overlaps(each.getKey())))
+                        .map(each -> String.valueOf(each.getValue().getMessage()))
+                        .filter(why -> !why.endsWith(FileKind.RAFT_SNAPSHOT.refusal))
+                        .toList();
+        return all.size() <= NAMED
+                ? all
+                : Stream.concat(
+                                all.stream().limit(NAMED),
+                                Stream.of("and " + (all.size() - NAMED) + " more"))
+                        .toList();
     }
 
     /** The one snapshot, or the members of the one data directory, whatever else lies in that. */
     List<Found> chosen() {
+        if (members.isEmpty() && snapshots.isEmpty()) {
+            snapshots.addAll(unrecognised);
+        }
         List<String> roots = members.values().stream().map(Found::root).distinct().toList();
         List<String> names =
                 Stream.concat(roots.stream(), snapshots.stream().map(Found::name))
@@ -69,11 +100,12 @@ final class Contents {
             throw several(names);
         }
         if (names.isEmpty()) {
-            refuse(
-                    new InspectException(
-                            source
-                                    + " holds neither a snapshot of etcd nor a data directory with member/snap/db"));
-            throw failures.values().stream().findFirst().orElse(Objects.requireNonNull(refusal));
+            throw unread().map(Map.Entry::getValue)
+                    .findFirst()
+                    .orElseGet(() ->
+                            new InspectException(
+                                    source
+                                            + " holds neither a snapshot of etcd nor a data directory with member/snap/db"));
         }
         return roots.isEmpty()
                 ? snapshots
@@ -98,10 +130,7 @@ final class Contents {
     /** The first failure of an archive around a find, or of an entry that belongs to it. */
     Optional<RuntimeException> failure(Found found) {
         return failures.entrySet().stream()
-                .filter(each ->
-                        (found.name() + "/").startsWith(each.getKey() + "/")
-                                || each.getKey().startsWith(found.name() + "/")
-                                || extras.containsKey(each.getKey()))
+                .filter(each -> found.overlaps(each.getKey()) || extras.containsKey(each.getKey()))
                 .map(Map.Entry::getValue)
                 .findFirst();
     }

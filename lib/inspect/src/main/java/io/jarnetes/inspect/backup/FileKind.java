@@ -60,7 +60,7 @@ enum FileKind {
     }
 
     FileKind(String start, String format, String command) {
-        this(start, "is " + format + "; run `" + command + "` on it, and name the result");
+        this(start, "is " + format + "; run `" + command + "`, and name the result");
     }
 
     static FileKind of(byte[] head) {
@@ -76,6 +76,18 @@ enum FileKind {
     /** Whether the refusal says more than that the file is something else. */
     boolean isKnown() {
         return this != EMPTY && this != TEXT && this != UNKNOWN;
+    }
+
+    /**
+     * Whether a file of this kind is worth a warning if another file is read instead.
+     *
+     * @param large whether it is longer than its head, so that intact pages may follow
+     * @param loose whether it lies in the user's folder, and not in an archive
+     */
+    boolean mayBeBackup(String name, boolean large, boolean loose) {
+        return isKnown()
+                || name.matches(".*\\.db(\\.gz)?")
+                || large && (name.matches(".*(/db|snapshot[^/]*)") || loose && this == UNKNOWN);
     }
 
     /** Recognises a database with a damaged beginning: each page begins with its own number. */

@@ -59,7 +59,11 @@ record Finder(Contents contents, Unpacker unpacker) {
         member(dir, name);
         member(dir.resolve("member"), name + "/member");
         for (Path child : children) {
-            member(child.resolve("member"), Unpacker.inside(name, child.getFileName() + "/member"));
+            String inner = Unpacker.inside(name, String.valueOf(child.getFileName()));
+            member(child.resolve("member"), inner + "/member");
+            if (Files.isDirectory(child) && !Files.isReadable(child)) {
+                contents.refuse(inner, new InspectException(inner + ": permission denied"));
+            }
         }
         if (contents.members.values().stream()
                 .anyMatch(member -> !member.root().startsWith(name + "/"))) {
@@ -69,9 +73,20 @@ record Finder(Contents contents, Unpacker unpacker) {
             String inner = Unpacker.inside(name, String.valueOf(child.getFileName()));
             if (Unpacker.SEGMENT.matcher(inner).matches()) {
                 contents.members.put(name, new Contents.Found(name, null, dir, false));
-            } else if (Files.isRegularFile(child) && Files.size(child) > 0) {
-                unpacker.file(inner, child, false);
+            } else if (Files.isRegularFile(child)) {
+                file(child, inner);
             }
+        }
+    }
+
+    private void file(Path file, String name) {
+        try {
+            if (Files.size(file) > 0 || FileKind.EMPTY.mayBeBackup(name, false, true)) {
+                unpacker.file(name, file, false);
+            }
+        } catch (IOException e) {
+            contents.failures.put(
+                    name, new InspectException(Sentence.of(e).replace(file.toString(), name), e));
         }
     }
 

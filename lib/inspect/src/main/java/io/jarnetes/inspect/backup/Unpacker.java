@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -121,10 +122,12 @@ final class Unpacker {
                 || name.endsWith(BackupFile.KEYS_OF_UP)) {
             contents.extras.put(name, keep(in, file, EXTRA_LIMIT_BYTES));
         } else if (name.matches(".*/resources/[^/]+/(cluster|namespaces)/.*\\.json")) {
+            String archive = name.substring(0, name.lastIndexOf("/resources/"));
             contents.refuse(
+                    archive,
                     new InspectException(
-                            name.substring(0, name.lastIndexOf("/resources/"))
-                                    + " is a backup of Velero, not of etcd; `tar xf FILE` unpacks its objects as JSON"));
+                            archive
+                                    + " is a backup of Velero, not of etcd; tar unpacks its objects as JSON"));
         } else if (!Folders.isClutter(last)) {
             content(in, file, false);
         }
@@ -140,10 +143,10 @@ final class Unpacker {
         try {
             FileKind kind = in.kind();
             switch (kind) {
-                case BBOLT -> snapshot(in, file);
+                case BBOLT -> snapshot(in, file, contents.snapshots);
                 case GZIP -> gzip(in, named);
                 case TAR -> tar(in);
-                case ZIP -> zip(in.name, keep(in, file, limitBytes));
+                case ZIP -> zip(in.name, keep(in, file, limitBytes), file);
                 default -> other(kind, in, file, named);
             }
         } catch (IOException e) {
@@ -154,27 +157,32 @@ final class Unpacker {
     }
 
     private void other(FileKind kind, Layer in, @Nullable Path file, boolean named) {
+        boolean large = !in.ended;
         if (kind == FileKind.WAL) {
             if (named) {
                 Matcher segment = SEGMENT.matcher(inside("", in.name));
                 segment(in, member(in.name), segment.matches() ? segment.group(2) : FIRST_SEGMENT);
             }
-        } else if (kind == FileKind.UNKNOWN
-                && (named || in.name.matches(".*([./]db|snapshot[^/]*)"))) {
-            contents.refuse(new DamageException(in.name + " " + kind.refusal));
-            if (salvage) {
-                snapshot(in, file);
+        } else if (named || kind.mayBeBackup(in.name, large, file != null)) {
+            if (large ? kind.isKnown() : kind != FileKind.UNKNOWN) {
+                contents.refuse(
+                        in.name,
+                        new InspectException(in.name + " " + Advice.naming(file, kind.refusal)));
+                return;
             }
-        } else if (named || kind.isKnown()) {
-            contents.refuse(new InspectException(in.name + " " + kind.refusal));
+            contents.refuse(in.name, new DamageException(in.name + " " + FileKind.UNKNOWN.refusal));
+            if (salvage) {
+                snapshot(in, file, contents.unrecognised);
+            }
         }
     }
 
     /** Further snapshots are only named in an error, so they aren't unpacked. */
-    private void snapshot(Layer in, @Nullable Path file) {
+    private void snapshot(Layer in, @Nullable Path file, List<Found> found) {
         count(in.name);
-        Path database = contents.snapshots.isEmpty() ? keep(in, file, limitBytes) : null;
-        contents.snapshots.add(new Found(in.name, database, null, file == null));
+        Path database =
+                found.isEmpty() && contents.snapshots.isEmpty() ? keep(in, file, limitBytes) : null;
+        found.add(new Found(in.name, database, null, file == null));
     }
 
     private Found member(String name) {
@@ -202,15 +210,21 @@ final class Unpacker {
     }
 
     private void tar(Layer packed) throws IOException {
-        TarReader tar = new TarReader(packed);
+        CheckedTar tar = new CheckedTar(packed);
         for (String name; (name = tar.next()) != null; ) {
-            entry(new Layer(inside(packed.name, name), tar, 0), null);
+            wholeEntry(new Layer(inside(packed.name, name), tar.file(), 0));
         }
         // The checksum of gzip follows the end of the archive.
         packed.transferTo(OutputStream.nullOutputStream());
     }
 
-    private void zip(String name, Path file) throws IOException {
+    /** Skips the rest of the entry here, where the limits and Ctrl-C apply. */
+    private void wholeEntry(Layer in) throws IOException {
+        entry(in, null);
+        in.transferTo(OutputStream.nullOutputStream());
+    }
+
+    private void zip(String name, Path file, @Nullable Path original) throws IOException {
         try (ZipFile zip = new ZipFile(file.toFile(), ISO_8859_1)) {
             for (ZipEntry entry : Collections.list(zip.entries())) {
                 try (CheckedInputStream in =
@@ -223,6 +237,14 @@ final class Unpacker {
                 }
             }
         } catch (ZipException e) {
+            if (Sentence.of(e)
+                    .matches(".*CEN header \\((encrypted entry|bad compression method).*")) {
+                // unzip can read neither AES nor LZMA.
+                String why =
+                        " is a zip with a password or an unusual compression; run `7z x FILE`, and name the result";
+                contents.refuse(name, new InspectException(name + Advice.naming(original, why)));
+                return;
+            }
             failed(name, e);
             if (salvage) {
                 zipWithoutTable(name, file);
@@ -236,9 +258,7 @@ final class Unpacker {
                 new ZipInputStream(
                         new BufferedInputStream(Files.newInputStream(file)), ISO_8859_1)) {
             for (ZipEntry entry; (entry = zip.getNextEntry()) != null; ) {
-                Layer layer = new Layer(inside(name, entry.getName()), zip, 0);
-                entry(layer, null);
-                layer.transferTo(OutputStream.nullOutputStream());
+                wholeEntry(new Layer(inside(name, entry.getName()), zip, 0));
             }
         } catch (IllegalArgumentException e) {
             throw new StreamCorruptedException(Sentence.of(e));
@@ -248,18 +268,9 @@ final class Unpacker {
     private void failed(String name, IOException failure) {
         count(name);
         String why = Sentence.of(failure);
-        RuntimeException meaning;
-        if (failure instanceof EOFException || why.contains("END header not found")) {
-            meaning = DamageException.cut(name);
-        } else if (why.matches(".*CEN header \\((encrypted entry|bad compression method).*")) {
-            meaning =
-                    new InspectException(
-                            name
-                                    + " is a zip with a password or an unusual compression; run `unzip FILE` on it, and name the result");
-        } else {
-            meaning = DamageException.damaged(name, why);
-        }
-        contents.failures.putIfAbsent(name, meaning);
+        boolean cut = failure instanceof EOFException || why.contains("END header not found");
+        contents.failures.putIfAbsent(
+                name, cut ? DamageException.cut(name) : DamageException.damaged(name, why));
     }
 
     private Path keep(Layer in, @Nullable Path file, long limit) {
@@ -349,6 +360,9 @@ final class Unpacker {
                 count = in.read(buffer, offset, length);
             } catch (IOException e) {
                 failed(name, e);
+            } catch (StackOverflowError e) {
+                // Commons Compress recurses once for each part of a sparse file.
+                throw beyond(name, "has too many holes");
             }
             ended = count < 0;
             done += Math.max(0, count);

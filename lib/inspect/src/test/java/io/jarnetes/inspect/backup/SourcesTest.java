@@ -7,9 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.jarnetes.os.Folders;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -122,22 +125,42 @@ class SourcesTest extends BackupFixture {
     void theHolesOfASparseFileAreFilled() throws IOException {
         byte[] parts =
                 ByteBuffer.allocate(515)
-                        .put(bytes("2\n1\n2\n5\n1\n"))
+                        .put(bytes("3\n1\n2\n5\n1\n7\n0\n"))
                         .put(512, bytes("abc"))
                         .array();
-        TarReader tar =
-                new TarReader(
+        byte[] packed =
+                tar(
+                        entry(
+                                'x',
+                                "pax",
+                                bytes("22 GNU.sparse.name=db\n25 GNU.sparse.realsize=7\n")),
+                        entry('0', "other", parts));
+        // A read may end anywhere, as it does with gzip and pipes.
+        int middle = 4 * 512 + 1;
+        CheckedTar tar =
+                new CheckedTar(
+                        new SequenceInputStream(
+                                new ByteArrayInputStream(packed, 0, middle),
+                                new ByteArrayInputStream(packed, middle, packed.length)));
+        assertThat(tar.next()).isEqualTo("db");
+        assertThat(tar.file().readAllBytes()).isEqualTo(bytes("\0ab\0\0c\0"));
+        assertThat(tar.next()).isNull();
+        CheckedTar cut = new CheckedTar(new ByteArrayInputStream(packed, 0, middle));
+        assertThat(cut.next()).isEqualTo("db");
+        assertThatThrownBy(cut.file()::readAllBytes).isInstanceOf(EOFException.class);
+    }
+
+    @Test
+    void theMapOfASparseFileMayFillItsBlock() throws IOException {
+        byte[] parts = bytes("1\n" + "0".repeat(506) + "4\n3\nabc");
+        CheckedTar tar =
+                new CheckedTar(
                         new ByteArrayInputStream(
                                 tar(
-                                        entry(
-                                                'x',
-                                                "pax",
-                                                bytes(
-                                                        "22 GNU.sparse.name=db\n25 GNU.sparse.realsize=7\n")),
-                                        entry('0', "other", parts))));
-        assertThat(tar.next()).isEqualTo("db");
-        assertThat(tar.readAllBytes()).isEqualTo(bytes("\0ab\0\0c\0"));
-        assertThat(tar.next()).isNull();
+                                        entry('x', "pax", bytes("25 GNU.sparse.realsize=7\n")),
+                                        entry('0', "a", parts))));
+        assertThat(tar.next()).isEqualTo("a");
+        assertThat(tar.file().readAllBytes()).isEqualTo(bytes("\0\0\0\0abc"));
     }
 
     @Test
@@ -200,9 +223,10 @@ class SourcesTest extends BackupFixture {
             byte[] mangled = whole.clone();
             mangled[512 * random.nextInt(4) + random.nextInt(25)] =
                     bytes("09 =\n-")[random.nextInt(6)];
-            try (TarReader tar = new TarReader(new ByteArrayInputStream(mangled))) {
+            try {
+                CheckedTar tar = new CheckedTar(new ByteArrayInputStream(mangled));
                 while (tar.next() != null) {
-                    assertThat(tar.readAllBytes().length).isLessThan(whole.length);
+                    assertThat(tar.file().readAllBytes().length).isLessThan(whole.length);
                 }
             } catch (IOException e) {
                 failures++;
@@ -245,8 +269,93 @@ class SourcesTest extends BackupFixture {
         }
     }
 
+    @Test
+    void aTarArchiveNeedsItsEndAndValidHeadersOfLimitedSize() throws IOException {
+        byte[] first = entry('0', "a", snapshot());
+        assertRefused(file(first), "is cut short");
+        assertRefused(file(flipped(tar(first), 0)), "header");
+        assertRefused(file(tar(entry('L', "a", new byte[1 << 20]), first)), "header");
+        assertRefused(
+                file(
+                        tar(
+                                Collections.nCopies(9000, entry('x', "a", new byte[0]))
+                                        .toArray(byte[][]::new))),
+                "header");
+    }
+
+    @Test
+    void filesThatMayBeNewerBackupsAreSkippedWithAWarning() throws IOException {
+        Map<String, byte[]> skipped =
+                Map.of(
+                        "packed",
+                        bytes("BZh9"),
+                        "empty.db",
+                        new byte[0],
+                        "text.db",
+                        bytes("Error"),
+                        "snapshot-zeroed",
+                        new byte[1 << 17],
+                        "cut.gz",
+                        Arrays.copyOf(gzip(snapshot()), 12));
+        for (var each : skipped.entrySet()) {
+            Files.write(dir.resolve(each.getKey()), each.getValue());
+        }
+        Files.write(dir.resolve("snapshot.db.sig"), new byte[64]);
+        for (Backup.Damage damage : Backup.Damage.values()) {
+            printed.reset();
+            try (Backup backup = Backup.open(dir, null, damage, invocation)) {
+                assertThat(backup.store().get(FIRST, 0)).isNotNull();
+            }
+            assertThat(printed.toString(ISO_8859_1))
+                    .contains(skipped.keySet())
+                    .doesNotContain(".sig");
+        }
+    }
+
+    @Test
+    void datedCopiesAreNotMembersOfOneCluster() throws IOException {
+        member("etcd-20260101", 3, 3);
+        member("etcd-20260201", 3, 2);
+        assertRefused(dir, "holds 2 backups");
+    }
+
+    @Test
+    void anUnreadableMemberIsSkippedButNotARunningOne() throws IOException {
+        Files.createDirectories(dir.resolve("etcd-1/member/snap/db"));
+        member("etcd-2", 3, 2);
+        assertThat(keys(dir)).containsExactly(FIRST, "2");
+        Backup.open(dir, null, Backup.Damage.SALVAGE, invocation).close();
+        assertThat(printed.toString(ISO_8859_1))
+                .containsSubsequence("because", "etcd-1", "Reading", "etcd-2", "skipped", "etcd-1");
+        try (var _ = database(dir.resolve("etcd-3/member/snap/db"), 3)) {
+            assertRefused(dir, "in use");
+        }
+    }
+
+    @Test
+    void aDatabaseThatBeginsWithTextIsSalvaged() throws IOException {
+        byte[] snapshot = snapshot();
+        int moved = 32;
+        ByteBuffer pages =
+                ByteBuffer.allocate(moved * 4096 + snapshot.length).order(ByteOrder.LITTLE_ENDIAN);
+        pages.put(bytes("log\n".repeat(moved * 1024))).put(snapshot);
+        for (int page = moved + 2; page < pages.capacity() / 4096; page++) {
+            pages.putLong(page * 4096, page);
+        }
+        assertSalvaged(file(pages.array()), "its beginning is damaged", FIRST);
+        assertSalvaged(file(tar(Map.of("a.db", pages.array()))), "its beginning is damaged", FIRST);
+    }
+
+    @Test
+    void adviceNamesTheFileIfAllShellsReadItAlike() {
+        assertThat(
+                        Stream.of("a.xz", "-a", "a (1)", "$(a)")
+                                .map(name -> Advice.naming(Path.of(name), "FILE")))
+                .containsExactly("a.xz", "./-a", "\"a (1)\"", "FILE");
+    }
+
     private void assertSalvaged(Path source, String cause, String key) {
-        assertRefused(source, "`jarnetes open BACKUP --salvage`");
+        assertRefused(source, Advice.naming(source, "`jarnetes open FILE --salvage`"));
         assertThatThrownBy(
                         () -> Backup.open(source, null, Backup.Damage.REFUSE, invocation).close())
                 .hasMessageContainingAll(cause, "; --salvage reads");

@@ -228,7 +228,7 @@ class OpenComparisonTest {
         Tools.Result result =
                 Tools.of(Map.of("TMPDIR", temporary.toString()))
                         .run(
-                                "cd %s && gzip -k backup.db && %s backup.db.gz -- sh -c 'kubectl -n shop get po,secret -o name; exit 7' 2> errors"
+                                "cd %s && tar czf backup.tgz --format=pax backup.db && %s backup.tgz -- sh -c 'kubectl -n shop get po,secret -o name; exit 7' 2> errors"
                                         .formatted(dir, open));
         assertThat(result).isEqualTo(new Tools.Result("pod/web\n", 7));
         assertThat(dir.resolve("errors"))
