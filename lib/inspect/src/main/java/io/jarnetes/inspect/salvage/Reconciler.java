@@ -117,13 +117,29 @@ final class Reconciler {
             // A tombstone with the true revision may follow.
             pending = pending == Rows.NONE || rows.doubt(pending) != null ? row : pending;
         } else if (!repeatsLiveValue(row)) {
+            int misplaced = existedAtPending(row) ? pending : Rows.NONE;
+            if (misplaced != Rows.NONE) {
+                // Its estimate is wrong, so the deletion may still follow this value.
+                rows.setDoubt(misplaced, Doubt.UNDECIDED);
+            }
             endValue(row);
+            pending = misplaced;
             history.accept(row);
             hasWrites = true;
             live = deletion ? Rows.NONE : row;
             certain = rows.doubt(row) == null ? live : certain;
             treeHasOlder |= !deletion && rows.is(row, Mark.IN_TREE);
         }
+    }
+
+    /** Whether this value shows that the key outlived a deletion's estimated revision. */
+    private boolean existedAtPending(int row) {
+        return rows.is(pending, Mark.FLOATING)
+                && row < rows.pagesEnd()
+                && rows.doubt(row) == null
+                && rows.created(row) > 0
+                && rows.created(row) <= rows.revision(live)
+                && rows.doubt(pending) == null;
     }
 
     private boolean repeatsLiveValue(int row) {

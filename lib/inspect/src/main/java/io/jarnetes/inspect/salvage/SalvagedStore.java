@@ -77,6 +77,16 @@ public final class SalvagedStore implements StoreReader {
     public Provenance provenance(Pair pair) {
         return read(() -> {
             List<Integer> writes = writes(pair.key(), pair.revision(), pair.revision());
+            // A repeated request can have the bytes and the revision of the write that it repeats.
+            for (int row : writes) {
+                if (writes.size() > 1
+                        && pair.value() != null
+                        && !rows.is(row, Mark.ESTIMATED)
+                        && rows.created(row) == pair.created()
+                        && matches(row, pair)) {
+                    return rows.provenance(row);
+                }
+            }
             // Several writes of a key can have the same estimate.
             for (int row : writes.reversed()) {
                 if (writes.size() == 1 || matches(row, pair)) {

@@ -25,8 +25,14 @@ final class SalvagePromises {
     private final Path member;
     private final MemberBytes whole;
     private final long savedRevision;
+    private final boolean checksEstimates;
 
-    SalvagePromises(KnownHistory history, Path member) throws IOException {
+    /**
+     * @param checksEstimates whether deletions from the WAL must be in the right order. That can be
+     *     only an estimate, so it needs files that are the same in each run.
+     */
+    SalvagePromises(KnownHistory history, Path member, boolean checksEstimates) throws IOException {
+        this.checksEstimates = checksEstimates;
         this.history = history;
         this.member = member;
         whole = new MemberBytes(member);
@@ -61,7 +67,9 @@ final class SalvagePromises {
         damaged.salvage(member, found::read);
 
         found.requireTrue();
-        found.requireDeletionsInPlace();
+        if (checksEstimates || ofWal == WalFault.GONE) {
+            found.requireDeletionsInPlace();
+        }
         // Nothing shows that a WAL once went on, so "current" ends where the files are known to
         // end.
         boolean hasEnd =

@@ -4,6 +4,7 @@ import io.jarnetes.tests.support.Seeds;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -15,7 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 class SalvagePropertyTest {
     @TestFactory
     Stream<DynamicTest> whatIsCertainWasStoredAndWhatIsIntactIsFound(@TempDir Path dir) {
-        return Seeds.block("salvage", 3, 300)
+        // The two fixed seeds have a repeated request and a deletion with a wrong estimate.
+        return LongStream.concat(Seeds.block("salvage", 3, 300), LongStream.of(692, 812))
+                .distinct()
                 .mapToObj(seed ->
                         DynamicTest.dynamicTest(
                                 "seed " + seed,
@@ -25,7 +28,9 @@ class SalvagePropertyTest {
                                     KnownHistory history =
                                             CrashedMember.write(
                                                     member, random.nextInt(20, 250), random);
-                                    new SalvagePromises(history, member).check(random);
+                                    new SalvagePromises(
+                                                    history, member, /* checksEstimates= */ true)
+                                            .check(random);
                                 }));
     }
 }

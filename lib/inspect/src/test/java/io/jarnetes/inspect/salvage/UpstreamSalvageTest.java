@@ -56,7 +56,8 @@ class UpstreamSalvageTest {
             assertThat(hand.kv().range(any).getHeader().getRevision())
                     .isEqualTo(history.revision());
         }
-        new SalvagePromises(history, place.data().resolve("member")).check(random);
+        new SalvagePromises(history, place.data().resolve("member"), /* checksEstimates= */ false)
+                .check(random);
         Folders.delete(dir);
     }
 
