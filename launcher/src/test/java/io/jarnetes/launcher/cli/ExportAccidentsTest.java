@@ -32,6 +32,11 @@ class ExportAccidentsTest extends WithEtcd {
         store("jobs/shop/drop", "batch/v1 Job", ",'annotations':{'helm.sh/hook':'pre-delete'}", "");
         store("jobs/shop/later", "batch/v1 Job", "", "");
         store("configmaps/shop/later", "v1 ConfigMap", "", "");
+        store(
+                "configmaps/shop/both",
+                "v1 ConfigMap",
+                ",'annotations':{'helm.sh/hook':'pre-install,pre-delete'}",
+                "");
         volume(GOING, "Retain", "Released");
         delete("jobs/", "configmaps/shop/", "persistentvolumes/", "minions/", "services/");
         now = save("now.db");
@@ -93,12 +98,13 @@ class ExportAccidentsTest extends WithEtcd {
             value = {
                 "--deleted-since 15 | to uninstall a release: jobs/shop/drop | name: drop",
                 "--deleted-since 15 | would run again: jobs/shop/later | kind: Job",
-                "--deleted-since 15 | after that revision: configmaps/shop/later | kind: Node",
+                "--deleted-since 15 | after that revision: configmaps/shop/both, configmaps/shop/later | kind: Node",
                 "--deleted-since 15 | by name: configmaps/two/conf --rev 15 | name: two",
                 "secrets --deleted-since 15 | type: full | type: empty",
                 "secrets --deleted-since 15 | export: secrets/shop/login --rev 23 | name: release",
                 "pv --deleted-since 15 | Policy: Retain | Policy: Delete",
                 "sts/shop/db | volumeName: disk | Policy: Delete",
+                "sts/shop/db --rev 8 | kind: StatefulSet | kind: PersistentVolumeClaim",
                 "ns/two | --deleted-since 15 exports them | --rev 17",
                 "ns/two --rev 17 | configmaps/two/conf --rev 15 | --deleted-since",
                 "ns/two --rev 15 | keep what was added: namespaces/two | a: b",
@@ -116,6 +122,8 @@ class ExportAccidentsTest extends WithEtcd {
                 .contains("apply them first: persistentvolumeclaims/shop/data");
         assertThat(registry("export pvc/shop/data", "--snapshot", night))
                 .contains("still has the data, so export and apply persistentvolumes/disk");
+        assertThat(registry("export pv", "--snapshot", night))
+                .contains("Policy: Retain", "once they are bound: persistentvolumes/disk");
     }
 
     @Test

@@ -110,10 +110,10 @@ final class Chosen {
         if (Generated.byController(item, object, lookup) && !isAwaitedByPod(item)) {
             return GENERATED;
         }
-        if (Ref.text(object, "/metadata/annotations/helm.sh~1hook").contains("-delete")) {
+        if (isDeleteHook(item, object)) {
             return HOOK;
         }
-        if ((item.is("jobs") || item.is("pods")) && isCreatedLater(item)) {
+        if (runsOnce(item) && isCreatedLater(item)) {
             return LATER;
         }
         if (request.deletedSince() > 0 && item.is(Item.VOLUMES) && Volumes.isErased(item, lookup)) {
@@ -122,6 +122,22 @@ final class Chosen {
         return Generated.byOperator(item, object) && !request.owned()
                 ? "left out without --owned, because an operator owns them"
                 : null;
+    }
+
+    private static boolean runsOnce(Item item) {
+        return item.is("jobs") || item.is("pods");
+    }
+
+    /** A workload may need a Secret or an account that is also a hook of the installation. */
+    private static boolean isDeleteHook(Item item, ObjectNode object) {
+        String hooks = Ref.text(object, "/metadata/annotations/helm.sh~1hook");
+        return hooks.contains("-delete")
+                && (runsOnce(item) || !(hooks.contains("-install") || hooks.contains("-upgrade")));
+    }
+
+    /** A deleted object at the requested revision, or else as it was before its deletion. */
+    Item asRequested(Item last) {
+        return request.revision() > 0 ? last.at(request.revision()) : lookup.intact(last);
     }
 
     private boolean isCreatedLater(Item item) {

@@ -146,6 +146,7 @@ public final class ExportFolder {
     /** This precedes the apply, because an added field may be invalid beside an old one. */
     private void undo(List<Item> items) throws IOException {
         Script undo = new Script(batch);
+        List<ObjectNode> changed = new ArrayList<>();
         for (Item item : items) {
             if (!export.lookup().isGoneOrGoing(item)) {
                 Document document = export.document(item);
@@ -155,8 +156,15 @@ public final class ExportFolder {
                         name,
                         undo.render(name, part("template", Undo.template(document)), result),
                         undo.jsonPatch(name, result));
-                export.notes().add("objects that still exist lose their later changes");
+                changed.add(Patches.empty(document.manifest()));
+                export.notes()
+                        .name(
+                                "if these still exist, they lose their later changes; the step undo first copies them to parts/*.before",
+                                item);
             }
+        }
+        if (!changed.isEmpty()) {
+            undo.saveFirst(part("names", names(changed)), part("before", ""));
         }
         run("undo", undo);
     }

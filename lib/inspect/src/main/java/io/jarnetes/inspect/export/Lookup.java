@@ -132,6 +132,12 @@ final class Lookup {
         return Provenance.of(registry.store(), pair);
     }
 
+    /** Whether a salvaged value may never have been stored, or may have been replaced. */
+    boolean isDoubtful(Item item) {
+        Pair pair = pair(item);
+        return pair != null && (!provenance(pair).certain() || provenance(pair).mayBeOutdated());
+    }
+
     boolean isGoneOrGoing(Item item) {
         return !exists(item.key()) || Registry.isTerminating(object(item.at(registry.newest())));
     }

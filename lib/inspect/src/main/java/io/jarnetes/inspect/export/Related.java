@@ -48,7 +48,7 @@ final class Related {
             return;
         }
         for (Item last : lookup.deleted(this::mayBeDependent)) {
-            Item item = lookup.intact(last);
+            Item item = chosen.asRequested(last);
             boolean collected =
                     owners(item)
                             .anyMatch(owner ->

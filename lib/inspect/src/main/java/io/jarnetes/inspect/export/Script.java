@@ -32,6 +32,16 @@ final class Script {
         lines.add(exists(part) + (batch ? " && (%s)" : " && { %s; }").formatted(chain(commands)));
     }
 
+    /**
+     * Makes the script begin by copying objects from the cluster, and end if that fails. The copy
+     * is appended, so that a second run keeps the first one.
+     */
+    void saveFirst(String objects, String copy) {
+        lines.addFirst(
+                "%s --ignore-not-found -o json >> %s || exit %s"
+                        .formatted(kubectl("get", objects), path(copy), batch ? "/b 1" : "1"));
+    }
+
     private String chain(String... commands) {
         return String.join(" && ", commands) + (batch ? " || set status=1" : " || status=1");
     }

@@ -143,9 +143,10 @@ final class Selection {
                         : registry.deletions().last(item.key());
         if (deletion > 0) {
             notes.add(
-                    "an earlier %s was deleted at revision %d; --rev %d exports that one"
+                    "an earlier %s was deleted %s revision %d; --rev %d exports that one"
                             .formatted(
                                     KeyText.of(item.key()),
+                                    lookup.isSalvaged() ? "by about" : "at",
                                     deletion,
                                     Math.max(
                                             registry.lastIntact(item.key(), deletion - 1),
@@ -201,8 +202,12 @@ final class Selection {
         long intactUntil = container.revision() == 0 && !live.isEmpty() ? registry.newest() : 0;
         boolean exact = false;
         if (pair != null && !Registry.isTerminating(lookup.object(container))) {
+            Pair next =
+                    lookup.pair(
+                            container.at(Math.min(container.revision() + 1, registry.newest())));
             exact =
                     lookup.provenance(pair).revisionKnown()
+                            && (next == null || lookup.provenance(next).revisionKnown())
                             && !lookup.provenance(pair).mayBeOutdated()
                             && !deleted.isInferred(container);
             intactUntil = exact ? container.revision() : pair.revision() - 1;

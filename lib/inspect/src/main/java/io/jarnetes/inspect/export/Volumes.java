@@ -19,6 +19,7 @@ record Volumes(Lookup lookup, Notes notes) {
         ObjectNode last = lookup.object(lookup.last(item.key()));
         return last != null
                 && !lookup.exists(item.key())
+                && !lookup.isDoubtful(lookup.last(item.key()))
                 && !isRetained(last)
                 && !isBound(last)
                 && last.at("/spec/claimRef").has("uid");
@@ -28,12 +29,22 @@ record Volumes(Lookup lookup, Notes notes) {
         return Ref.text(volume, "/status/phase").equals("Bound");
     }
 
-    /** People rescue a PV with Retain after its deletion has begun. */
+    /**
+     * People rescue a PV with Retain after its deletion has begun, or after the backup. If the old
+     * policy returned while the PV is released, the provisioner would erase its disk.
+     */
     void keepRetained(Item item, ObjectNode manifest) {
         ObjectNode last = lookup.object(lookup.last(item.key()));
-        if (last != null && isRetained(last) && !isRetained(manifest)) {
+        if (last == null || isRetained(manifest)) {
+            return;
+        }
+        if (isRetained(last) || lookup.exists(item.key())) {
             manifest.withObjectProperty("spec").put("persistentVolumeReclaimPolicy", "Retain");
-            notes.name("these keep their later reclaim policy, Retain", item);
+            notes.name(
+                    isRetained(last)
+                            ? "these keep their later reclaim policy, Retain"
+                            : "these get the reclaim policy Retain, because the old one would erase a released disk; change it back once they are bound",
+                    item);
         }
     }
 
@@ -63,6 +74,11 @@ record Volumes(Lookup lookup, Notes notes) {
         Item last = of(claim);
         if (last == null) {
             return;
+        }
+        if (lookup.isDoubtful(last)) {
+            notes.name(
+                    "check the reclaim policy of these PVs, because their salvaged value is uncertain or may be outdated",
+                    last);
         }
         ObjectNode volume = lookup.object(last);
         if (volume == null && lookup.pair(last) != null) {

@@ -201,6 +201,7 @@ class ExportTest {
             registry(file, "export ns/shop --secrets --output-dir=" + dir.resolve("undo"));
             step("shop", "hit", "sh -e " + file);
             assertThat(cluster.kubectl(KEPT)).isEqualTo(kept);
+            assertThat(step("shop", "hit", "cat $DIR/undo/parts/*.before")).contains("\"BAD\"");
         }
     }
 
