@@ -38,9 +38,9 @@ final class Listing {
             @Nullable Marks salvage) {}
 
     private static final class Child {
-        boolean folder;
-        boolean leased;
+        /** Null for a folder. */
         @Nullable Pair pair;
+
         int count;
         long revision;
     }
@@ -70,8 +70,6 @@ final class Listing {
             return;
         }
         Child child = children.computeIfAbsent(key, _ -> new Child());
-        child.folder = slash >= 0;
-        child.leased = slash < 0 && pair.lease() != 0;
         child.pair = slash < 0 ? pair : null;
         child.count += live;
         child.revision = Math.max(child.revision, pair.revision());
@@ -113,11 +111,11 @@ final class Listing {
         return new Entry(
                 KeyText.of(name),
                 KeyText.of(key),
-                child.folder,
+                child.pair == null,
                 child.count,
                 child.revision,
                 child.count == 0,
-                child.leased,
+                child.pair != null && child.pair.lease() != 0,
                 Marks.of(store, child.pair));
     }
 }

@@ -84,9 +84,7 @@ public final class Registries implements AutoCloseable {
         try {
             return KeyPrefix.find(store, 0);
         } catch (ReadException e) {
-            if (!e.isDenied()) {
-                throw e;
-            }
+            e.rethrowUnlessDenied();
             // This user may read only some keys.
             return "/registry";
         }

@@ -157,9 +157,9 @@ public final class RegistrySource {
     }
 
     /**
-     * The keys for a backup. The first of these counts: the flag, {@code --data-dir}, the backup's
-     * own, a data directory around it, the default data directory, those beside the files in
-     * etcdctl's variables.
+     * Finds a backup's encryption keys. It tries, in this order: the flag, {@code --data-dir}, the
+     * backup itself, a data directory that contains the backup, the default data directory, and the
+     * folders of the files that etcdctl's variables name.
      */
     public StoredValues valuesOf(Backup backup, Map<String, String> env) {
         Path keys = Remembered.read(OwnFlags.directory(dataDir)).encryptionConfig();

@@ -83,9 +83,7 @@ public final class Export {
             }
         } catch (ReadException e) {
             // A user who may read only some keys can still export those.
-            if (!e.isDenied()) {
-                throw e;
-            }
+            e.rethrowUnlessDenied();
         }
     }
 

@@ -174,9 +174,7 @@ final class Lookup {
         try {
             registry.store().keys("", revision, taker);
         } catch (ReadException e) {
-            if (!e.isDenied()) {
-                throw e;
-            }
+            e.rethrowUnlessDenied();
             registry.store().keys(registry.names().root(), revision, taker);
         }
         return items;
@@ -192,9 +190,7 @@ final class Lookup {
         try {
             registry.store().keys(prefix, newest, pair -> items.add(item(pair.key(), newest)));
         } catch (ReadException e) {
-            if (!e.isDenied()) {
-                throw e;
-            }
+            e.rethrowUnlessDenied();
         }
         return items;
     }

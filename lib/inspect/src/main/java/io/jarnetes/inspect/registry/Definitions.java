@@ -46,9 +46,7 @@ record Definitions(Registry registry) {
                                 return false;
                             });
         } catch (ReadException e) {
-            if (!e.isDenied()) {
-                throw e;
-            }
+            e.rethrowUnlessDenied();
         }
         return !first.isEmpty();
     }
@@ -74,9 +72,7 @@ record Definitions(Registry registry) {
                             });
             registry.store().keys(registry.names().root(), 0, sampler);
         } catch (ReadException e) {
-            if (!e.isDenied()) {
-                throw e;
-            }
+            e.rethrowUnlessDenied();
         }
         return Stream.concat(
                         found.reversed().stream(),

@@ -59,9 +59,7 @@ public final class Deletions {
                                 }
                             });
         } catch (ReadException e) {
-            if (!e.isDenied()) {
-                throw e;
-            }
+            e.rethrowUnlessDenied();
             denied = true;
         }
         return found;

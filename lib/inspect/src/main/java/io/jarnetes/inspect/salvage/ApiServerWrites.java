@@ -33,7 +33,8 @@ final class ApiServerWrites {
         this.rows = rows;
         this.progress = progress;
         addRoot(USUAL_ROOT);
-        // Protobuf elsewhere shows another --etcd-prefix. JSON could be from any program.
+        // Kubernetes' protobuf outside /registry reveals another --etcd-prefix. JSON doesn't,
+        // because any program could have written it.
         log.puts()
                 .filter(put -> !keys.get(rows.key(put)) && startsWith(put, PROTOBUF_MAGIC))
                 .forEach(put -> {

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param whole whether all elements of the leaf are such writes
  */
 record KeyLeaf(List<KeyLeaf.Write> writes, boolean whole) {
-    private static final int REVISION_BYTES = 17;
     private static final int SECTOR_BYTES = 512;
 
     /**
@@ -51,7 +50,7 @@ record KeyLeaf(List<KeyLeaf.Write> writes, boolean whole) {
 
     private static @Nullable Write write(Item item, boolean suspect) {
         long keyBytes = item.key().byteSize();
-        if (item.bucket() || keyBytes < REVISION_BYTES || keyBytes > REVISION_BYTES + 1) {
+        if (item.bucket() || keyBytes < Revision.BYTES || keyBytes > Revision.BYTES + 1) {
             return null;
         }
         try {

@@ -24,7 +24,7 @@ final class Placement {
     /** For each key, how many more undecided deletions get a row. */
     private final Column allowance = new Column();
 
-    /** The keys with an undecided deletion that got no row. */
+    /** The keys that had more undecided deletions than their allowance. */
     private final BitSet overflowed = new BitSet();
 
     Placement(ClusterLog log, Rows rows, Database db, Progress progress) {

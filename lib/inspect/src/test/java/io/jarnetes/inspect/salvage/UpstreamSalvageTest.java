@@ -41,7 +41,7 @@ class UpstreamSalvageTest {
         Place place = Place.cluster(dir, 1).getFirst();
         ServerProgram program =
                 ServerProgram.theirs(VERSIONS.get(Math.floorMod(seed, VERSIONS.size())));
-        // Commits by count instead of by time make the pages less dependent on the machine's speed.
+        // etcd commits after a number of writes here, so its pages depend less on timing.
         try (Server server =
                         Server.start(
                                 program,

@@ -29,9 +29,11 @@ public final class ReadException extends RuntimeException {
         }
     }
 
-    /** Whether etcd's user lacks a permission. */
-    public boolean isDenied() {
-        return String.valueOf(getMessage()).endsWith("permission denied");
+    /** Returns only if the read failed because etcd's user lacks a permission. */
+    public void rethrowUnlessDenied() {
+        if (!String.valueOf(getMessage()).endsWith("permission denied")) {
+            throw this;
+        }
     }
 
     public Reason reason() {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the leaves of a file that may be damaged anywhere: first those that a tree reaches, then
- * the loose ones, which are free or cut off from their tree. For one thread.
+ * the loose ones, which are free or cut off from their tree. Not thread-safe.
  */
 public final class PageSalvage {
     private static final int SECTOR_BYTES = 512;

@@ -12,7 +12,9 @@ import java.nio.ByteOrder;
  * @param sub the position of the change within the request, from 0
  */
 public record Revision(long main, long sub) implements Comparable<Revision> {
-    private static final int BYTES = 17;
+    /** The length of a revision as a key; a tombstone's key has one more byte. */
+    public static final int BYTES = 17;
+
     private static final byte SEPARATOR = '_';
     private static final VarHandle LONGS =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
