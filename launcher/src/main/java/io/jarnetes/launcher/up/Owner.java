@@ -10,13 +10,14 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
  * The program that started {@code up --temporary}, connected to its standard input. It sends
  * commands, one on each line, and the control plane ends when that program ends, for whatever
  * reason. Each command is answered with one line on standard output, {@code ok COMMAND} or {@code
- * error COMMAND: REASON}.
+ * error COMMAND: REASON}. If it has a result, those lines come first, each after {@code "| "}.
  */
 public final class Owner {
 
@@ -73,25 +74,32 @@ public final class Owner {
 
     private String answer(String line) {
         String[] words = line.split(" +", 2);
-        String name = words.length > 1 ? words[1] : "";
         try {
-            switch (words[0]) {
-                case "save" -> cluster.join().save(name);
-                case "reset" -> cluster.join().reset(name);
-                case "advance" -> {
-                    Duration by = duration(name);
-                    cluster.join().advance(by);
-                }
-                case "kubeconfig" -> cluster.join().kubeconfig();
-                case "keep" -> kept = true;
-                default ->
-                        throw new UserException(
-                                "unknown command; the commands are save NAME, reset NAME, advance"
-                                        + " DURATION, kubeconfig and keep");
-            }
+            run(words[0], words.length > 1 ? words[1] : "").stream()
+                    .flatMap(String::lines)
+                    .forEach(text -> out.println("| " + text));
             return "ok " + line;
         } catch (RuntimeException e) {
             return "error " + line + ": " + Sentence.of(e);
         }
+    }
+
+    /** Returns the lines of the command's result. */
+    private List<String> run(String command, String argument) {
+        switch (command) {
+            case "save" -> cluster.join().save(argument);
+            case "reset" -> cluster.join().reset(argument);
+            case "advance" -> {
+                Duration by = duration(argument);
+                cluster.join().advance(by);
+            }
+            case "kubeconfig" -> cluster.join().kubeconfig();
+            case "keep" -> kept = true;
+            default ->
+                    throw new UserException(
+                            "unknown command; the commands are save NAME, reset NAME, advance"
+                                    + " DURATION, kubeconfig and keep");
+        }
+        return List.of();
     }
 }

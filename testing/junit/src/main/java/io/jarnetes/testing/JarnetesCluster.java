@@ -102,6 +102,15 @@ public final class JarnetesCluster implements AutoCloseable {
         }
     }
 
+    /** Sends a command to {@code up}, and returns the lines of its result. */
+    List<String> command(String line) {
+        return command(line, SILENCE_LIMIT);
+    }
+
+    List<String> command(String line, Duration limit) {
+        return server.command(line, limit);
+    }
+
     boolean apiOnly() {
         return settings.apiOnly();
     }
@@ -126,7 +135,7 @@ public final class JarnetesCluster implements AutoCloseable {
     public Path kubeconfig() {
         // Older clients need an RSA key, which takes too long to make for every cluster.
         if (!closed) {
-            server.command("kubeconfig", SILENCE_LIMIT);
+            command("kubeconfig");
         }
         return kubeconfig;
     }
@@ -175,7 +184,7 @@ public final class JarnetesCluster implements AutoCloseable {
 
     /** Restores all objects to a state that {@link #save} has kept. */
     public void reset(String snapshot) {
-        server.command("reset " + checked(snapshot), SILENCE_LIMIT);
+        command("reset " + checked(snapshot));
     }
 
     /**
@@ -183,7 +192,7 @@ public final class JarnetesCluster implements AutoCloseable {
      * moment.
      */
     public void save(String snapshot) {
-        server.command("save " + checked(snapshot), SILENCE_LIMIT);
+        command("save " + checked(snapshot));
     }
 
     /**
@@ -200,7 +209,7 @@ public final class JarnetesCluster implements AutoCloseable {
         if (by.isNegative() || by.isZero()) {
             throw new IllegalArgumentException("time only moves forward, not by " + by);
         }
-        server.command("advance " + by, SILENCE_LIMIT);
+        command("advance " + by);
     }
 
     private static String checked(String name) {

@@ -8,12 +8,14 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * A control plane in a process of its own, {@code jarnetes up --temporary}. It reads commands from
@@ -25,6 +27,9 @@ final class ServerProcess implements AutoCloseable {
     private static final Duration STOP_LIMIT = Duration.ofMinutes(3);
 
     private static final String READY = "ready in ";
+
+    /** Begins each line of a command's result. A result may be secret, so no error quotes it. */
+    private static final String RESULT = "| ";
 
     /** How many of its last lines an error contains if it ends by itself. */
     private static final int LAST_LINES = 40;
@@ -72,7 +77,7 @@ final class ServerProcess implements AutoCloseable {
         reader.setDaemon(true);
         reader.start();
         try {
-            server.ready = server.await("waiting for ", READY, limit).startsWith(READY);
+            server.ready = server.await(limit, "waiting for ", READY).startsWith(READY);
         } catch (RuntimeException e) {
             server.close();
             throw e;
@@ -87,7 +92,7 @@ final class ServerProcess implements AutoCloseable {
      */
     void awaitReady(Duration limit) {
         if (!ready) {
-            await(READY, READY, limit);
+            await(limit, READY);
             ready = true;
         }
     }
@@ -98,7 +103,9 @@ final class ServerProcess implements AutoCloseable {
                         new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {
                 synchronized (last) {
-                    last.addLast(line);
+                    if (!line.startsWith(RESULT)) {
+                        last.addLast(line);
+                    }
                     if (last.size() > LAST_LINES) {
                         last.removeFirst();
                     }
@@ -115,18 +122,19 @@ final class ServerProcess implements AutoCloseable {
     private static final String END = "\n";
 
     /**
-     * Waits for a line that begins with one of these two words.
+     * Waits for a line that begins with one of these words.
      *
      * @param limit for each line: a start that reports its progress may take any time
      */
-    private String await(String beginning, String other, Duration limit) {
+    private String await(Duration limit, String... beginnings) {
         try {
             while (true) {
                 String line = lines.poll(limit.toNanos(), TimeUnit.NANOSECONDS);
                 if (line == null) {
                     throw new JarnetesException(
                             "time ran out waiting for \"%s\": the control plane has printed nothing for %d s; its last output:%n%s"
-                                    .formatted(beginning.strip(), limit.toSeconds(), lastLines()));
+                                    .formatted(
+                                            beginnings[0].strip(), limit.toSeconds(), lastLines()));
                 }
                 if (line.equals(END)) {
                     lines.add(END);
@@ -134,7 +142,7 @@ final class ServerProcess implements AutoCloseable {
                             "the control plane has ended; its last output:%n%s"
                                     .formatted(lastLines()));
                 }
-                if (line.startsWith(beginning) || line.startsWith(other)) {
+                if (Stream.of(beginnings).anyMatch(line::startsWith)) {
                     return line;
                 }
             }
@@ -153,9 +161,10 @@ final class ServerProcess implements AutoCloseable {
     /**
      * Sends a command and waits for its answer.
      *
+     * @return the lines of its result; most commands have none
      * @throws JarnetesException if the command is refused
      */
-    synchronized void command(String command, Duration limit) {
+    synchronized List<String> command(String command, Duration limit) {
         try {
             commands.write((command + "\n").getBytes(StandardCharsets.UTF_8));
             commands.flush();
@@ -165,13 +174,27 @@ final class ServerProcess implements AutoCloseable {
         }
         unanswered.add(command);
         String answer = "";
+        List<String> result = new ArrayList<>();
         while (!unanswered.isEmpty()) {
-            answer = await("ok " + unanswered.element(), "error " + unanswered.element(), limit);
-            unanswered.remove();
+            String oldest = unanswered.element();
+            answer = await(limit, "ok " + oldest, "error " + oldest, RESULT);
+            if (!answer.startsWith(RESULT)) {
+                unanswered.remove();
+            } else if (unanswered.size() == 1) {
+                result.add(answer.substring(RESULT.length()));
+            }
+        }
+        if (answer.startsWith("error " + command + ": unknown command")) {
+            throw new JarnetesException(
+                    command
+                            + ": the control plane is older than this library, and can't do that;"
+                            + " update the runtime that jarnetes.runtime, JARNETES_RUNTIME or the"
+                            + " dependency io.jarnetes:runtime names, or the one on the PATH");
         }
         if (answer.startsWith("error ")) {
             throw new JarnetesException(answer.substring("error ".length()));
         }
+        return result;
     }
 
     /** Keeps the process running when this JVM ends, until somebody stops it. */
