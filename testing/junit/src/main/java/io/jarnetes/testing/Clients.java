@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.http.HttpClient;
+import io.fabric8.kubernetes.client.impl.KubernetesClientImpl;
 import io.fabric8.kubernetes.client.utils.HttpClientUtils;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.fabric8.kubernetes.client.vertx5.TlsWarmup;
@@ -34,7 +35,7 @@ final class Clients {
         // Netty's events would start Java's flight recorder, even if nobody records.
         System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
         CompletableFuture.runAsync(() -> {
-            try (KubernetesClient unused = build(AdminConfig.unencrypted().build())) {
+            try (KubernetesClient unused = closable(AdminConfig.unencrypted().build())) {
                 KubernetesSerialization json = unused.getKubernetesSerialization();
                 json.unmarshal(json.asJson(new Namespace()), Namespace.class);
             }
@@ -53,7 +54,8 @@ final class Clients {
      * Closes the client's connections, and then the client. Fabric8 would stop its threads without
      * waiting for the connections, and Netty would then log a stack trace.
      */
-    static void close(KubernetesClient client) {
+    static void close(KubernetesClient shared) {
+        KubernetesClient client = ((SharedClient) shared).owner();
         try {
             if (client.getHttpClient() instanceof Vertx5HttpClient<?> vertx) {
                 Future.join(vertx.getHttpClient().close(), vertx.getWebSocketClient().close())
@@ -69,7 +71,12 @@ final class Clients {
         client.close();
     }
 
-    private static KubernetesClient build(Config config) {
+    /** Returns a client that only {@link #close} can close. */
+    static KubernetesClient build(Config config) {
+        return new SharedClient((KubernetesClientImpl) closable(config));
+    }
+
+    private static KubernetesClient closable(Config config) {
         HttpClient.Factory http = HttpClientUtils.getHttpClientFactory();
         try {
             if (http instanceof Vertx5HttpClientFactory vertx) {

@@ -4,19 +4,24 @@ import io.fabric8.kubernetes.client.Config;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
  * Decides where Fabric8's default configuration leads in this JVM, through system properties, which
  * take precedence over variables and files. It leads to the cluster of the running test classes if
- * they agree on one, and otherwise to a {@link DeadEnd}.
+ * they agree on one, and otherwise to a {@link DeadEnd}. While a class is still unknown, or its
+ * cluster hasn't started, it leads to a {@link Relay}, which applies that rule later.
  *
  * <p>The earlier settings never come back. An application may outlive its test class, as in
  * Spring's cache of contexts, and must not find the developer's own cluster then.
@@ -28,7 +33,7 @@ final class DefaultClient {
 
     private static final String PROPERTY = "jarnetes.defaultClient";
     private static final String NOWHERE =
-            "Jarnetes keeps default clients away from real clusters. This one was created while no"
+            "it was created while no"
                     + " @JarnetesTest class had a cluster, or while parallel classes had different"
                     + " ones. Create it later, or use the test's parameters; -D"
                     + PROPERTY
@@ -48,7 +53,7 @@ final class DefaultClient {
             clusters:
             - {name: jarnetes, cluster: {server: '%s'%s}}
             users:
-            - {name: admin, user: {%s}}
+            - {name: admin, user: {token: '%s'}}
             """;
 
     /**
@@ -56,9 +61,15 @@ final class DefaultClient {
      */
     private record Target(Path kubeconfig, String server, Map<String, String> overrides) {}
 
-    private final Map<ExtensionContext, JarnetesCluster> claims = new HashMap<>();
-    private final Map<JarnetesCluster, Target> targets = new HashMap<>();
+    private final Map<ExtensionContext, LazyCluster> claims = new HashMap<>();
+    private final List<StartingClass> starting = new ArrayList<>();
+    private final Map<JarnetesCluster, Target> direct = new WeakHashMap<>();
     private @Nullable Target nowhere;
+
+    /** The newest relay, which is used again while the same classes run. */
+    private @Nullable Target relayed;
+
+    private List<Object> relayedTo = List.of();
 
     private DefaultClient() {}
 
@@ -66,27 +77,41 @@ final class DefaultClient {
         return !"false".equals(System.getProperty(PROPERTY));
     }
 
-    /** Notes that a class runs with this cluster. */
-    synchronized void claim(ExtensionContext owner, JarnetesCluster cluster) {
-        if (!cluster.equals(claims.put(owner, cluster))) {
-            publish();
-        }
+    /** Notes that JUnit prepares a class on this thread. */
+    synchronized void expect(StartingClass next) {
+        starting.forEach(StartingClass::leaveIfOnThisThread);
+        starting.add(next);
+        publish(next.loader());
+    }
+
+    /** Notes that a class runs with this cluster, or that the cluster has started. */
+    synchronized void claim(ExtensionContext owner, LazyCluster cluster) {
+        claims.put(owner, cluster);
+        publish(owner.getRequiredTestClass().getClassLoader());
+    }
+
+    /** The cluster of the class around a nested one. */
+    synchronized Optional<LazyCluster> claimAround(ExtensionContext nested) {
+        return nested.getParent().map(claims::get);
     }
 
     synchronized void release(ExtensionContext owner) {
         claims.remove(owner);
-        targets.keySet().retainAll(claims.values());
-        publish();
+        publish(owner.getRequiredTestClass().getClassLoader());
     }
 
-    /** Sets the system properties. */
-    synchronized void publish() {
+    /**
+     * Sets the system properties.
+     *
+     * @param loader has the tests' resources
+     */
+    private void publish(ClassLoader loader) {
         if (!isWanted()) {
             return;
         }
         Target target;
         try {
-            target = target();
+            target = target(loader);
         } catch (IOException e) {
             throw new JarnetesException("the default client can't be configured: " + e, e);
         }
@@ -121,23 +146,53 @@ final class DefaultClient {
         return value == null ? "" : value;
     }
 
-    private Target target() throws IOException {
-        Map<ExtensionContext, JarnetesCluster> innermost = new HashMap<>(claims);
+    private Target target(ClassLoader loader) throws IOException {
+        Map<ExtensionContext, LazyCluster> innermost = new HashMap<>(claims);
         claims.keySet().forEach(owner -> owner.getParent().ifPresent(innermost::remove));
-        if (new HashSet<>(innermost.values()).size() != 1) {
+        Set<LazyCluster> known = Set.copyOf(innermost.values());
+        starting.removeIf(next -> !next.isStarting());
+        if (known.size() > 1 || (known.isEmpty() && starting.isEmpty())) {
             if (nowhere == null) {
-                String url = new DeadEnd(NOWHERE).url();
-                nowhere = new Target(write(url, "", ""), url, Map.of());
+                nowhere = relay(Set.of(), List.of(), loader);
             }
             return nowhere;
         }
-        JarnetesCluster cluster = innermost.values().iterator().next();
-        Target target = targets.get(cluster);
+        JarnetesCluster cluster =
+                starting.isEmpty() ? known.iterator().next().running().orElse(null) : null;
+        if (cluster == null) {
+            List<Object> candidates = List.of(known, List.copyOf(starting));
+            if (relayed == null || !candidates.equals(relayedTo)) {
+                relayed = relay(known, List.copyOf(starting), loader);
+                relayedTo = candidates;
+            }
+            return relayed;
+        }
+        Target target = direct.get(cluster);
         if (target == null) {
             target = describe(cluster);
-            targets.put(cluster, target);
+            direct.put(cluster, target);
         }
         return target;
+    }
+
+    private static Target relay(
+            Set<LazyCluster> known, List<StartingClass> unknown, ClassLoader loader)
+            throws IOException {
+        String url = new Relay(() -> agreed(known, unknown), loader).url();
+        return new Target(write(url, "", Relay.TOKEN), url, overrides(Relay.TOKEN, "", ""));
+    }
+
+    /** Any of these classes may have created a relay's client, so they must have one cluster. */
+    private static JarnetesCluster agreed(Set<LazyCluster> known, List<StartingClass> unknown)
+            throws InterruptedException {
+        Set<LazyCluster> all = new HashSet<>(known);
+        for (StartingClass next : unknown) {
+            next.cluster().ifPresent(all::add);
+        }
+        if (all.size() != 1) {
+            throw new JarnetesException(NOWHERE);
+        }
+        return all.iterator().next().get();
     }
 
     private static Target describe(JarnetesCluster cluster) throws IOException {
@@ -148,23 +203,26 @@ final class DefaultClient {
                 write(
                         server,
                         ", certificate-authority: '" + ca.replace("'", "''") + "'",
-                        "token: '" + admin.getOauthToken() + "'"),
+                        admin.getOauthToken()),
                 server,
-                Map.of(
-                        "kubernetes.namespace",
-                        "default",
-                        "kubernetes.auth.token",
+                overrides(
                         admin.getOauthToken(),
-                        "kubernetes.certs.ca.file",
                         ca,
-                        "kubernetes.certs.ca.data",
                         Base64.getEncoder().encodeToString(Files.readAllBytes(cluster.ca()))));
     }
 
+    private static Map<String, String> overrides(String token, String caFile, String caData) {
+        return Map.of(
+                "kubernetes.namespace", "default",
+                "kubernetes.auth.token", token,
+                "kubernetes.certs.ca.file", caFile,
+                "kubernetes.certs.ca.data", caData);
+    }
+
     /** The file must outlive its cluster: without it, Fabric8 would go to the Pod's own cluster. */
-    private static Path write(String server, String ca, String user) throws IOException {
+    private static Path write(String server, String ca, String token) throws IOException {
         Path file = Files.createTempFile("jarnetes-", ".kubeconfig");
         file.toFile().deleteOnExit();
-        return Files.writeString(file, KUBECONFIG.formatted(server, ca, user));
+        return Files.writeString(file, KUBECONFIG.formatted(server, ca, token));
     }
 }

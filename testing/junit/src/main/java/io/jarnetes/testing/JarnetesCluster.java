@@ -45,6 +45,7 @@ public final class JarnetesCluster implements AutoCloseable {
     private final ServerProcess server;
     private final KubernetesClient client;
     private volatile boolean closed;
+    private volatile boolean lent;
 
     private JarnetesCluster(
             Path dir, ServerRuntime runtime, ClusterSettings settings, ServerProcess server) {
@@ -121,8 +122,9 @@ public final class JarnetesCluster implements AutoCloseable {
     }
 
     /**
-     * A client with the administrator's rights, for all threads. It is closed with the cluster. It
-     * uses a token and plain HTTP on loopback; for TLS, make a client from {@link #kubeconfig}.
+     * A client with the administrator's rights, for all threads. Closing it does nothing: it ends
+     * with the cluster. It uses a token and plain HTTP on loopback; for TLS, make a client from
+     * {@link #kubeconfig}.
      */
     public KubernetesClient client() {
         return client;
@@ -277,9 +279,20 @@ public final class JarnetesCluster implements AutoCloseable {
                 .formatted(environment(), server.pid());
     }
 
-    /** Stops everything and removes its data. */
+    /** Stops everything and removes its data. Does nothing for a {@link JarnetesTest}'s cluster. */
     @Override
     public void close() {
+        if (!lent) {
+            dispose();
+        }
+    }
+
+    /** From now on, only {@link #dispose} stops the cluster. */
+    void lend() {
+        lent = true;
+    }
+
+    void dispose() {
         stop();
         if (!server.isKept()) {
             try {

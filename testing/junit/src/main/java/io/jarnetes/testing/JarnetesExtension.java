@@ -3,11 +3,14 @@ package io.jarnetes.testing;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.lang.reflect.Parameter;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ExtensionContext.Store;
@@ -19,7 +22,8 @@ import org.junit.platform.commons.support.AnnotationSupport;
 
 /** The JUnit extension behind {@link JarnetesTest}. */
 final class JarnetesExtension
-        implements BeforeAllCallback,
+        implements ExecutionCondition,
+                BeforeAllCallback,
                 TestInstancePreConstructCallback,
                 BeforeEachCallback,
                 ParameterResolver,
@@ -28,21 +32,6 @@ final class JarnetesExtension
     static final String KEEP = "jarnetes.keep";
 
     private static final Namespace NAMESPACE = Namespace.create(JarnetesExtension.class);
-
-    /** Closes the cluster after the run, or after the class if that has an exclusive one. */
-    @SuppressWarnings("deprecation") // what JUnit before 5.13 closes
-    private record Held(JarnetesCluster cluster) implements Store.CloseableResource, AutoCloseable {
-        @Override
-        public void close() {
-            cluster.close();
-        }
-    }
-
-    /**
-     * The place in JUnit's stores where a cluster is kept, so that classes with equal settings find
-     * the same one.
-     */
-    private record Place(Store store, Object key) {}
 
     /** Ends a class's use of the default client, after all extensions are done with the class. */
     @SuppressWarnings("deprecation") // what JUnit before 5.13 closes
@@ -53,13 +42,35 @@ final class JarnetesExtension
         }
     }
 
+    private final StartingClass starting = new StartingClass();
+
     /** JUnit calls this before it initialises the test class, or calls any other extension. */
     JarnetesExtension() {
-        DefaultClient.JVM.publish();
+        if (DefaultClient.isWanted()) {
+            DefaultClient.JVM.expect(starting);
+        }
+    }
+
+    /**
+     * This is the only call that precedes every extension's beforeAll, where Quarkus starts its
+     * application. It starts no cluster, because another condition may still skip the class.
+     */
+    @Override
+    public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+        if (DefaultClient.isWanted()
+                && context.getTestMethod().isEmpty()
+                && !AnnotationSupport.isAnnotated(context.getRequiredTestClass(), Disabled.class)) {
+            announce(context);
+        }
+        return ConditionEvaluationResult.enabled("@JarnetesTest skips nothing");
     }
 
     @Override
     public void beforeAll(ExtensionContext context) {
+        if (DefaultClient.isWanted()) {
+            OfficialClient.warnOnce(context.getRequiredTestClass().getClassLoader());
+            OlderClients.warn(context, announce(context));
+        }
         claim(context);
     }
 
@@ -76,23 +87,27 @@ final class JarnetesExtension
         claim(context);
     }
 
-    private static void claim(ExtensionContext context) {
-        if (!DefaultClient.isWanted()) {
-            return;
+    /** Starts the class's cluster, and leads default clients directly to it. */
+    private void claim(ExtensionContext context) {
+        if (DefaultClient.isWanted()) {
+            ExtensionContext owner = TestClusters.classContext(context);
+            LazyCluster cluster = announce(owner);
+            cluster.get();
+            DefaultClient.JVM.claim(owner, cluster);
         }
-        ExtensionContext owner = classContext(context);
-        JarnetesCluster cluster = cluster(owner);
-        Claim claim = new Claim(owner);
-        owner.getStore(NAMESPACE).getOrComputeIfAbsent(claim, key -> claim);
-        DefaultClient.JVM.claim(owner, cluster);
     }
 
-    private static ExtensionContext classContext(ExtensionContext context) {
-        ExtensionContext owner = context;
-        while (owner.getTestMethod().isPresent()) {
-            owner = owner.getParent().orElseThrow();
+    /** Leads default clients to the class's cluster, which their first request would start. */
+    private LazyCluster announce(ExtensionContext owner) {
+        LazyCluster cluster = TestClusters.of(owner, starting::clusterFor);
+        owner.getStore(NAMESPACE)
+                .getOrComputeIfAbsent(owner.getUniqueId(), key -> new Claim(owner));
+        // Parallel classes must never see this class as neither starting nor running.
+        synchronized (DefaultClient.JVM) {
+            starting.name(owner.getRequiredTestClass(), cluster);
+            DefaultClient.JVM.claim(owner, cluster);
         }
-        return owner;
+        return cluster;
     }
 
     @Override
@@ -102,19 +117,22 @@ final class JarnetesExtension
         if (context.isAnnotated(TestNamespace.class)) {
             return type == String.class;
         }
-        return type == KubernetesClient.class
-                || type == JarnetesCluster.class
-                || type == EtcdAccess.class
-                // A Path with an annotation, such as @TempDir, belongs to another extension.
-                || type == Path.class && parameter.getAnnotations().length == 0;
+        boolean known =
+                type == KubernetesClient.class
+                        || type == JarnetesCluster.class
+                        || type == EtcdAccess.class
+                        // A Path with an annotation, such as @TempDir, belongs to another
+                        // extension.
+                        || type == Path.class && parameter.getAnnotations().length == 0;
+        return known && !OtherResolvers.support(context, extension);
     }
 
     @Override
     public Object resolveParameter(ParameterContext context, ExtensionContext extension) {
-        JarnetesCluster cluster = cluster(extension);
+        JarnetesCluster cluster = TestClusters.of(extension).get();
         Class<?> type = context.getParameter().getType();
         if (type == String.class) {
-            return OwnNamespace.of(cluster, extension.getStore(NAMESPACE), extension);
+            return OwnNamespace.of(cluster, extension);
         }
         if (type == KubernetesClient.class) {
             return cluster.client();
@@ -125,53 +143,6 @@ final class JarnetesExtension
         return type == Path.class ? cluster.kubeconfig() : cluster;
     }
 
-    private static JarnetesCluster cluster(ExtensionContext context) {
-        ClusterSettings settings = settings(annotation(context));
-        Place place = place(context);
-        return place.store()
-                .getOrComputeIfAbsent(
-                        place.key(), key -> new Held(JarnetesCluster.start(settings)), Held.class)
-                .cluster();
-    }
-
-    private static Place place(ExtensionContext context) {
-        JarnetesTest annotation = annotation(context);
-        ClusterSettings settings = settings(annotation);
-        if (!annotation.exclusive()) {
-            return new Place(context.getRoot().getStore(NAMESPACE), settings);
-        }
-        // A store also finds what enclosing classes have stored, so the key names the class.
-        return new Place(classContext(context).getStore(NAMESPACE), annotatedClass(context));
-    }
-
-    private static ClusterSettings settings(JarnetesTest annotation) {
-        return new ClusterSettings(
-                annotation.members(),
-                annotation.nodes(),
-                annotation.apiOnly(),
-                annotation.checkPods(),
-                List.of(annotation.load()),
-                List.of(annotation.flags()));
-    }
-
-    private static JarnetesTest annotation(ExtensionContext context) {
-        return AnnotationSupport.findAnnotation(annotatedClass(context), JarnetesTest.class)
-                .orElseThrow();
-    }
-
-    /** The test's class, or the nearest one around it that has the annotation. */
-    private static Class<?> annotatedClass(ExtensionContext context) {
-        for (Class<?> type = context.getRequiredTestClass();
-                type != null;
-                type = type.getEnclosingClass()) {
-            if (AnnotationSupport.isAnnotated(type, JarnetesTest.class)) {
-                return type;
-            }
-        }
-        throw new IllegalStateException(
-                context.getRequiredTestClass() + " has no annotation @JarnetesTest");
-    }
-
     /**
      * Keeps the cluster after the first failure, if that is wanted, so that a person can examine
      * it; other tests get a new one.
@@ -179,7 +150,8 @@ final class JarnetesExtension
     @Override
     public void afterTestExecution(ExtensionContext context) {
         if (context.getExecutionException().isEmpty()
-                || !annotation(context).keepAfterFailure() && !Boolean.getBoolean(KEEP)) {
+                || !TestClusters.annotation(context).keepAfterFailure()
+                        && !Boolean.getBoolean(KEEP)) {
             return;
         }
         AtomicBoolean kept =
@@ -187,11 +159,10 @@ final class JarnetesExtension
                         .getStore(NAMESPACE)
                         .getOrComputeIfAbsent(
                                 KEEP, key -> new AtomicBoolean(), AtomicBoolean.class);
-        Place place = place(context);
-        Held held = place.store().get(place.key(), Held.class);
-        if (held != null && kept.compareAndSet(false, true)) {
-            System.err.println(context.getDisplayName() + " failed. " + held.cluster().keep());
-            place.store().remove(place.key());
+        Optional<JarnetesCluster> cluster = TestClusters.running(context);
+        if (cluster.isPresent() && kept.compareAndSet(false, true)) {
+            System.err.println(context.getDisplayName() + " failed. " + cluster.get().keep());
+            TestClusters.of(context).abandon();
         }
     }
 }

@@ -13,19 +13,26 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * these parameters:
  *
  * <ul>
- *   <li>{@link io.fabric8.kubernetes.client.KubernetesClient}, which tests must not close;
+ *   <li>{@link io.fabric8.kubernetes.client.KubernetesClient}, as administrator;
  *   <li>{@link JarnetesCluster}, for everything else;
  *   <li>{@link TestNamespace} String;
  *   <li>{@link java.nio.file.Path} without an annotation: the administrator's kubeconfig;
  *   <li>{@link EtcdAccess}.
  * </ul>
  *
+ * <p>Closing a parameter does nothing. A parameter that another extension provides, such as an
+ * argument of a parameterized test, is left to that extension.
+ *
  * <p>The cluster starts before the class. All classes of a run with equal settings share it, even
  * if they run in parallel, unless they are {@link #exclusive}.
  *
- * <p>While the class runs, Fabric8's default configuration leads to its cluster. Afterwards, or if
- * the start fails, it leads nowhere in this JVM, so that an application never reaches a real
- * cluster. The system property {@code jarnetes.defaultClient=false} leaves it alone.
+ * <p>While the class runs, Fabric8's default configuration leads to its cluster, also in static
+ * fields and other extensions. Afterwards, or if the start fails, it leads to an error. The system
+ * property {@code jarnetes.defaultClient=false} leaves it alone.
+ *
+ * <p><b>The official Java client, child processes and clients that were created before the first
+ * such class can still reach a real cluster.</b> Give them the {@code Path}, and have your build
+ * set the variable {@code KUBECONFIG} to an existing file with only the line {@code kind: Config}.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

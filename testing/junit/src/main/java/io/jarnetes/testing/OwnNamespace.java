@@ -4,8 +4,8 @@ import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Store;
@@ -21,17 +21,25 @@ record OwnNamespace(JarnetesCluster cluster, String name)
     private static final int RANDOM = 8;
     private static final int GETS = 10;
 
-    /** The store's namespace in this cluster, or a new one. */
-    static String of(JarnetesCluster cluster, Store store, ExtensionContext context) {
+    /** The namespace that the test or a class around it has in this cluster, or a new one. */
+    static String of(JarnetesCluster cluster, ExtensionContext context) {
         String title =
                 context.getTestMethod()
                         .map(method -> method.getName())
                         .orElseGet(() -> context.getRequiredTestClass().getSimpleName());
-        return store.getOrComputeIfAbsent(
-                        List.of(OwnNamespace.class, cluster),
-                        key -> create(cluster, title),
-                        OwnNamespace.class)
+        return store(context)
+                .getOrComputeIfAbsent(cluster, key -> create(cluster, title), OwnNamespace.class)
                 .name();
+    }
+
+    /** Like {@link #of}, but creates none. */
+    static Optional<String> find(JarnetesCluster cluster, ExtensionContext context) {
+        return Optional.ofNullable(store(context).get(cluster, OwnNamespace.class))
+                .map(OwnNamespace::name);
+    }
+
+    private static Store store(ExtensionContext context) {
+        return context.getStore(ExtensionContext.Namespace.create(OwnNamespace.class));
     }
 
     private static OwnNamespace create(JarnetesCluster cluster, String title) {

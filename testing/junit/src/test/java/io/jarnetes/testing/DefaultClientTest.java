@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.kubernetes.client.util.ClientBuilder;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.charset.StandardCharsets;
@@ -44,7 +45,16 @@ class DefaultClientTest {
 
     @Test
     void theKubeconfigAtHomeIsNeverUsed() throws Exception {
-        runBesideDecoy("all", Map.of());
+        assertThat(runBesideDecoy("all", Map.of()))
+                .containsOnlyOnce(
+                        "would reach the real cluster of " + home.resolve(".kube/config"));
+    }
+
+    @Test
+    void theRecommendedVariableHidesTheKubeconfigFromTheOfficialClient() throws Exception {
+        Path empty = Files.writeString(home.resolve("no-cluster.kubeconfig"), "kind: Config\n");
+        assertThat(runBesideDecoy("hidden", Map.of("KUBECONFIG", empty.toString())))
+                .doesNotContain("real cluster");
     }
 
     @Test
@@ -74,7 +84,7 @@ class DefaultClientTest {
                         "http://127.0.0.1:PORT"));
     }
 
-    private void runBesideDecoy(String cases, Map<String, String> variables) throws Exception {
+    private String runBesideDecoy(String cases, Map<String, String> variables) throws Exception {
         try (ServerSocketChannel decoy = ServerSocketChannel.open()) {
             decoy.bind(new InetSocketAddress("127.0.0.1", 0)).configureBlocking(false);
             String port = String.valueOf(decoy.socket().getLocalPort());
@@ -105,12 +115,19 @@ class DefaultClientTest {
                     new String(tests.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             assertThat(tests.waitFor()).as(output).isZero();
             assertThat(decoy.accept()).isNull();
+            return output;
         }
     }
 
     public static void main(String[] args) {
         try {
-            runCases("http://127.0.0.1:" + args[0] + "/", args[1].equals("all"));
+            if (args[1].equals("hidden")) {
+                OfficialClient.warnOnce(DefaultClientTest.class.getClassLoader());
+                assertThatThrownBy(ClientBuilder::defaultClient)
+                        .hasMessageContaining("No server in kubeconfig");
+            } else {
+                runCases("http://127.0.0.1:" + args[0] + "/", args[1].equals("all"));
+            }
         } catch (RuntimeException | AssertionError e) {
             e.printStackTrace();
             System.exit(1);
@@ -200,6 +217,15 @@ class DefaultClientTest {
     @JarnetesTest(apiOnly = true)
     @TestInstance(TestInstance.Lifecycle.PER_CLASS)
     static class ApplicationCase {
+        private static final KubernetesClient EARLY = new KubernetesClientBuilder().build();
+
+        @RegisterExtension
+        static final AfterAllCallback OPERATOR =
+                context -> {
+                    assertThat(EARLY.services().withName("kubernetes").get()).isNotNull();
+                    EARLY.close();
+                };
+
         private final KubernetesClient application = new KubernetesClientBuilder().build();
 
         @Test

@@ -1,0 +1,71 @@
+package io.jarnetes.testing;
+
+import java.util.ArrayList;
+import java.lang.reflect.Method;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
+import java.lang.reflect.Field;
+import java.util.List;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+
+/**
+ * Asks a test's other extensions about a parameter, because JUnit fails the test if two want it.
+ * The signature can't decide: in a parameterized test, the {@code Path} of {@code (String, Path)}
+ * is an argument or our kubeconfig, depending on how many arguments the source has.
+ *
+ * <p>JUnit has no API for this, but the fields are the same from 5.9 to 6. Where they can't be read,
+ * we take the parameter, and JUnit's own message names any conflict.
+ */
+final class OtherResolvers {
+
+    private OtherResolvers() {}
+
+    static boolean support(ParameterContext parameter, ExtensionContext context) {
+        List<Object> extensions = new ArrayList<>(registered(context));
+        extensions.addAll(ofInvocation(context));
+        for (Object extension : extensions) {
+            if (extension instanceof ParameterResolver other
+                    && !(other instanceof JarnetesExtension)
+                    && other.supportsParameter(parameter, context)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static List<?> registered(ExtensionContext context) {
+        Object registry = field(context.getExecutableInvoker(), "extensionRegistry");
+        if (registry == null) {
+            return List.of();
+        }
+        try {
+            Method extensions = registry.getClass().getMethod("getExtensions", Class.class);
+            return (List<?>) extensions.invoke(registry, ParameterResolver.class);
+        } catch (ReflectiveOperationException e) {
+            return List.of();
+        }
+    }
+
+    /** Before JUnit 5.11, a context has only the registry of its parent. */
+    private static List<?> ofInvocation(ExtensionContext context) {
+        Object test = field(context, "testDescriptor");
+        // Other templates may do real work when they are asked for their extensions again.
+        return test != null && field(test, "invocationContext") instanceof TestTemplateInvocationContext invocation && invocation.getClass().getPackageName().equals("org.junit.jupiter.params")
+                ? invocation.getAdditionalExtensions()
+                : List.of();
+    }
+
+    private static @Nullable Object field(Object owner, String name) {
+        for (Class<?> type = owner.getClass(); type != null; type = type.getSuperclass()) {
+            try {
+                Field field = type.getDeclaredField(name);
+                return field.trySetAccessible() ? field.get(owner) : null;
+            } catch (ReflectiveOperationException e) {
+                // A superclass may have it.
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,139 @@
+package io.jarnetes.testing;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.URL;
+import java.util.UUID;
+
+/**
+ * An address on loopback for clients that are created before their cluster has a port and a token.
+ * It passes their connections on to that cluster, or to a {@link DeadEnd}. It listens until the JVM
+ * ends, so that no other server can get the port that a client remembers.
+ */
+final class Relay {
+
+    /** Stands for the administrator's token, so it is as secret. Other tokens pass unchanged. */
+    static final String TOKEN = UUID.randomUUID().toString();
+
+    private static final int BUFFER_BYTES = 16384;
+
+    /** Where a relay leads. */
+    interface Route {
+        /**
+         * Waits until the cluster is known and ready.
+         *
+         * @throws JarnetesException with the reason for the client if there is none
+         */
+        JarnetesCluster cluster() throws InterruptedException;
+    }
+
+    private final ServerSocket listener;
+    private final Route route;
+
+    /**
+     * @param loader finds the resources of {@code load} if a request starts the cluster
+     */
+    Relay(Route route, ClassLoader loader) throws IOException {
+        this.route = route;
+        listener = new ServerSocket(0, 0, InetAddress.getByName("127.0.0.1"));
+        Thread acceptor = daemon(this::accept);
+        acceptor.setContextClassLoader(loader);
+        acceptor.start();
+    }
+
+    String url() {
+        return "http://127.0.0.1:" + listener.getLocalPort();
+    }
+
+    private static Thread daemon(Runnable work) {
+        Thread thread = new Thread(work, "jarnetes-relay");
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    private void accept() {
+        while (!listener.isClosed()) {
+            try {
+                Socket client = listener.accept();
+                daemon(() -> serve(client)).start();
+            } catch (IOException e) {
+                // This client is gone.
+            }
+        }
+    }
+
+    private void serve(Socket client) {
+        try (client) {
+            InputStream requests = new BufferedInputStream(client.getInputStream());
+            requests.mark(Integer.MAX_VALUE);
+            if (requests.read() < 0) {
+                return;
+            }
+            JarnetesCluster cluster;
+            try {
+                cluster = route.cluster();
+            } catch (RuntimeException | AssertionError | LinkageError e) {
+                String why = e instanceof JarnetesException ? e.getMessage() : e.toString();
+                DeadEnd.refuse(
+                        client,
+                        "Jarnetes keeps default clients away from real clusters, and has none for this one: "
+                                + why);
+                return;
+            }
+            if (isWaiting(client, requests)) {
+                requests.reset();
+                requests.mark(0);
+                forward(client, requests, cluster);
+            }
+        } catch (IOException | JarnetesException | InterruptedException e) {
+            // One side is gone. The client's next connection learns why.
+        }
+    }
+
+    /** A client that gave up during a slow start repeats its request, which must not run twice. */
+    private static boolean isWaiting(Socket client, InputStream requests) throws IOException {
+        client.setSoTimeout(1);
+        try {
+            requests.transferTo(OutputStream.nullOutputStream());
+            return false;
+        } catch (SocketTimeoutException e) {
+            client.setSoTimeout(0);
+            return true;
+        }
+    }
+
+    private void forward(Socket client, InputStream requests, JarnetesCluster cluster)
+            throws IOException, InterruptedException {
+        URL url = cluster.client().getMasterUrl();
+        TokenSwap swap = new TokenSwap(TOKEN, cluster.client().getConfiguration().getOauthToken());
+        try (Socket server = new Socket(Proxy.NO_PROXY)) {
+            server.connect(new InetSocketAddress(url.getHost(), url.getPort()));
+            server.setTcpNoDelay(true);
+            client.setTcpNoDelay(true);
+            daemon(() -> answer(server, client)).start();
+            byte[] buffer = new byte[BUFFER_BYTES];
+            int length = requests.read(buffer);
+            // A class gets another cluster if its first one is kept after a failure.
+            while (length >= 0 && cluster.equals(route.cluster())) {
+                server.getOutputStream().write(swap.next(buffer, length));
+                length = requests.read(buffer);
+            }
+        }
+    }
+
+    private static void answer(Socket server, Socket client) {
+        try (client) {
+            server.getInputStream().transferTo(client.getOutputStream());
+        } catch (IOException e) {
+            // One side is gone, and closing tells the other.
+        }
+    }
+}
