@@ -94,6 +94,10 @@ public final class Owner {
                 cluster.join().advance(by);
             }
             case "kubeconfig" -> cluster.join().kubeconfig();
+            case "record" -> NoteCommands.record(cluster.join().tap(), out);
+            case "notes" -> {
+                return NoteCommands.notes(cluster.join().tap(), argument);
+            }
             case "keep" -> kept = true;
             default ->
                     throw new UserException(

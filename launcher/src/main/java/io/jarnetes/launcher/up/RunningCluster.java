@@ -4,6 +4,7 @@ import io.jarnetes.apiserver.server.KubeApiserver;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.output.Sentence;
+import io.jarnetes.base.probe.Tap;
 import io.jarnetes.controllermanager.KubeControllerManager;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.Progress;
@@ -330,6 +331,10 @@ public final class RunningCluster implements AutoCloseable {
 
     public void startComponent(String name) {
         switches.start(name);
+    }
+
+    Tap tap() {
+        return members.tap();
     }
 
     public String apiServer() {

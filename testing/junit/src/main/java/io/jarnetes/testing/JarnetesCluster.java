@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A Kubernetes control plane with controllers and simulated nodes, for tests.
@@ -44,6 +46,7 @@ public final class JarnetesCluster implements AutoCloseable {
     private final ClusterSettings settings;
     private final ServerProcess server;
     private final KubernetesClient client;
+    private final Set<String> testNamespaces = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
     private volatile boolean lent;
 
@@ -93,7 +96,8 @@ public final class JarnetesCluster implements AutoCloseable {
         }
         try {
             server.awaitReady(SILENCE_LIMIT);
-            settings.load().forEach(location -> Manifests.load(cluster.client, location, PATIENCE));
+            ServerNotes.record(server, SILENCE_LIMIT);
+            Manifests.load(cluster.client, settings.load(), () -> cluster.save(START), PATIENCE);
             cluster.save(START);
             return cluster;
         } catch (RuntimeException | Error e) {
@@ -110,6 +114,11 @@ public final class JarnetesCluster implements AutoCloseable {
 
     List<String> command(String line, Duration limit) {
         return server.command(line, limit);
+    }
+
+    /** The names of all namespaces that were made for tests. */
+    Set<String> testNamespaces() {
+        return testNamespaces;
     }
 
     boolean apiOnly() {
@@ -225,11 +234,13 @@ public final class JarnetesCluster implements AutoCloseable {
 
     /**
      * Waits until an object is ready: a Pod or Node by its condition, Deployments and similar
-     * workloads with all replicas, a Job when it is complete, a claim when it is bound, a custom
-     * resource by its condition {@code Ready}.
+     * workloads when their rollout is complete, a Job when it is complete, a claim when it is
+     * bound, a custom resource by its condition {@code Ready}. A status of an older generation
+     * doesn't count, and a kind without a status is ready at once.
      *
      * @return the object in its ready state
-     * @throws AssertionError with its conditions if that takes longer than {@link #PATIENCE}
+     * @throws AssertionError with its conditions, its Pods' states and their warning events, if
+     *     that takes longer than {@link #PATIENCE}
      */
     public <T extends HasMetadata> T awaitReady(T item) {
         return awaitReady(item, PATIENCE);
@@ -347,8 +358,8 @@ public final class JarnetesCluster implements AutoCloseable {
         }
 
         /**
-         * Files or class path resources, in YAML or JSON, whose objects exist after the start and
-         * after every reset.
+         * YAML or JSON files, or folders of them, on the class path or on disk, whose objects exist
+         * after the start and after every reset.
          */
         public Builder load(String... locations) {
             load.addAll(List.of(locations));

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited
 @Documented
-@ExtendWith(JarnetesExtension.class)
+@ExtendWith({JarnetesExtension.class, FailureReporter.class})
 public @interface JarnetesTest {
 
     /** The number of etcd's members. */
@@ -61,8 +61,8 @@ public @interface JarnetesTest {
     boolean checkPods() default false;
 
     /**
-     * Files or class path resources, in YAML or JSON, with Kubernetes objects that must exist
-     * before the tests, such as CustomResourceDefinitions.
+     * YAML or JSON files, or folders of them, on the class path or on disk, with Kubernetes objects
+     * that must exist before the tests, such as CustomResourceDefinitions.
      */
     String[] load() default {};
 

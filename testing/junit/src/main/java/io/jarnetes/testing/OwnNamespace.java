@@ -44,6 +44,7 @@ record OwnNamespace(JarnetesCluster cluster, String name)
 
     private static OwnNamespace create(JarnetesCluster cluster, String title) {
         String name = name(title, UUID.randomUUID().toString().substring(0, RANDOM));
+        cluster.testNamespaces().add(name);
         Namespace namespace = new Namespace();
         namespace.setMetadata(metadata(name));
         cluster.client().resource(namespace).create();

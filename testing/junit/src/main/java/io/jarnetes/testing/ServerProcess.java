@@ -110,6 +110,7 @@ final class ServerProcess implements AutoCloseable {
                         last.removeFirst();
                     }
                 }
+                ServerNotes.showWarning(line);
                 lines.add(line);
             }
         } catch (IOException e) {

@@ -6,6 +6,16 @@ import org.jspecify.annotations.Nullable;
 /** Where servers report their events. They check {@link #isOn} before they create one. */
 public final class Tap {
     private volatile @Nullable Consumer<ProbeEvent> listener;
+    private volatile @Nullable RequestNotes notes;
+
+    /** Null unless a test has asked for notes. They outlive a restart of the API server. */
+    public @Nullable RequestNotes notes() {
+        return notes;
+    }
+
+    public void keepNotes(RequestNotes kept) {
+        notes = kept;
+    }
 
     public boolean isOn() {
         return listener != null;

@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.admission;
 
 import io.jarnetes.apiserver.server.lookup.Listers;
+import io.jarnetes.apiserver.server.trace.RequestRecorder;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +57,9 @@ public record MissingAddons(Set<String> missing, boolean simulated, Listers list
         if (!warnings.isEmpty()) {
             // An update is warned of only if it changes the answer, as a Service's new type does.
             List<String> before = warnings(write, write.oldObject());
-            warnings.stream().filter(text -> !before.contains(text)).forEach(write.warnings());
+            warnings.stream()
+                    .filter(text -> !before.contains(text))
+                    .forEach(write.warnings().andThen(RequestRecorder::missing));
         }
     }
 

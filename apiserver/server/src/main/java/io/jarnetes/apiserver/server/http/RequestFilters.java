@@ -22,10 +22,12 @@ import io.jarnetes.apiserver.server.http.answers.Answers;
 import io.jarnetes.apiserver.server.http.answers.PathMux;
 import io.jarnetes.apiserver.server.http.answers.StatusEncoder;
 import io.jarnetes.apiserver.server.regexp.GoRegexp;
+import io.jarnetes.apiserver.server.trace.RequestRecorder;
 import io.jarnetes.apiserver.server.trace.RequestTrace;
 import io.jarnetes.apiserver.server.trace.WaitTime;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.metrics.Metrics;
+import io.jarnetes.base.probe.RequestNotes;
 import io.jarnetes.base.probe.Tap;
 import io.jarnetes.net.server.ResponseClosedException;
 import io.jarnetes.text.GoDuration;
@@ -156,7 +158,7 @@ public final class RequestFilters implements Application {
         }
         WaitTime waited = new WaitTime();
         try {
-            waited.run(() -> withDeadline(exchange, info, query, start));
+            waited.run(noted(info, () -> withDeadline(exchange, info, query, start)));
         } catch (ApiException refused) {
             exchange.refusal(refused.status());
             if (auditor != null && exchange.trail() == null) {
@@ -182,6 +184,19 @@ public final class RequestFilters implements Application {
             long nanos = System.nanoTime() - start;
             requests.served(exchange, info, query.containsKey("dryRun"), nanos, waited.nanos());
         }
+    }
+
+    private RequestTrace.Work noted(RequestInfo info, RequestTrace.Work work) {
+        RequestNotes notes = tap.notes();
+        if (notes == null) {
+            return work;
+        }
+        String resource = info.isResourceRequest() ? info.resource() : info.path();
+        String target =
+                info.subresource().isEmpty() ? resource : resource + "/" + info.subresource();
+        return () ->
+                new RequestRecorder(notes, info.verb(), target, info.namespace(), info.name())
+                        .run(work);
     }
 
     private void withDeadline(
@@ -244,6 +259,7 @@ public final class RequestFilters implements Application {
         if (trail != null && user != real) {
             trail.impersonates(user, impersonation.constraint(real));
         }
+        RequestRecorder.identified(user.name());
         withFlowControl(exchange, info, query, info.attributes(user));
     }
 

@@ -48,6 +48,7 @@ public final class RequestTrace {
 
     /** etcd has confirmed a write of this thread's request. */
     public static void stored(long sentNanos, long revision) {
+        RequestRecorder.stored(revision);
         RequestTrace trace = observed();
         if (trace != null) {
             trace.lastRevision = revision;

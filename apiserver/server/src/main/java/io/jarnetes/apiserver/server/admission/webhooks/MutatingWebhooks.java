@@ -10,6 +10,7 @@ import io.jarnetes.apiserver.server.admission.matching.RequestMatcher;
 import io.jarnetes.apiserver.server.admission.matching.VersionedRequest;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.reviews.HookException;
+import io.jarnetes.apiserver.server.trace.RequestRecorder;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubemodel.Trees;
@@ -96,6 +97,7 @@ final class MutatingWebhooks implements AdmissionPlugin {
                 throw ApiException.internalError(String.valueOf(e.getMessage()));
             }
             log.warn("Failed calling webhook, failing open", "err", e.getMessage());
+            RequestRecorder.failedOpen(webhook.name(), String.valueOf(e.getMessage()));
             attributes.annotations().accept("failed-open." + MUTATION + at, webhook.name());
         } finally {
             attributes

@@ -7,6 +7,7 @@ import io.jarnetes.apiserver.server.admission.Operation;
 import io.jarnetes.apiserver.server.admission.matching.VersionedRequest;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.reviews.HookException;
+import io.jarnetes.apiserver.server.trace.RequestRecorder;
 import io.jarnetes.apiserver.server.trace.WaitTime;
 import io.jarnetes.base.log.Log;
 import java.util.ArrayList;
@@ -67,6 +68,7 @@ final class ValidatingWebhooks implements AdmissionPlugin {
                 throw ApiException.internalError(String.valueOf(e.getMessage()));
             }
             log.warn("Failed calling webhook, failing open", "err", e.getMessage());
+            RequestRecorder.failedOpen(match.webhook.name(), String.valueOf(e.getMessage()));
             match.request
                     .attributes()
                     .annotations()
@@ -85,17 +87,19 @@ final class ValidatingWebhooks implements AdmissionPlugin {
         for (Match match : matches) {
             CompletableFuture<Void> answer = new CompletableFuture<>();
             answers.add(answer);
+            Runnable task =
+                    () -> {
+                        try {
+                            ask(match);
+                            answer.complete(null);
+                        } catch (RuntimeException | Error e) {
+                            answer.completeExceptionally(e);
+                        }
+                    };
             threads.add(
                     Thread.ofVirtual()
                             .name("webhook-" + match.webhook.name())
-                            .start(() -> {
-                                try {
-                                    ask(match);
-                                    answer.complete(null);
-                                } catch (RuntimeException | Error e) {
-                                    answer.completeExceptionally(e);
-                                }
-                            }));
+                            .start(RequestRecorder.inherited(task)));
         }
         try {
             for (CompletableFuture<Void> answer : answers) {

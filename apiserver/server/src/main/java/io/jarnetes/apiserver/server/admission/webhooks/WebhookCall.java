@@ -8,6 +8,7 @@ import io.jarnetes.apiserver.server.reviews.HookClient;
 import io.jarnetes.apiserver.server.reviews.HookClients;
 import io.jarnetes.apiserver.server.reviews.HookException;
 import io.jarnetes.apiserver.server.reviews.SimulatedServerException;
+import io.jarnetes.apiserver.server.trace.RequestRecorder;
 import io.jarnetes.apiserver.server.trace.WaitTime;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.GoQuote;
@@ -88,6 +89,7 @@ record WebhookCall(HookClients clients, TreeCodec codec) {
         attributes
                 .warnings()
                 .accept("admission webhook " + GoQuote.of(webhook.name()) + " was skipped: " + why);
+        RequestRecorder.skipped(webhook.name(), why);
         return Trees.object().put("allowed", true);
     }
 

@@ -1,0 +1,158 @@
+package io.jarnetes.testing;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.JarURLConnection;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.net.URLConnection;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds and reads the files that a location of {@link JarnetesTest#load} stands for. */
+final class ManifestFiles {
+
+    /**
+     * @param name for messages
+     * @param relative the path below the folder; empty for a file that was named itself
+     */
+    record Source(String name, String relative, String text) {
+        boolean inFolder() {
+            return !relative.isEmpty();
+        }
+    }
+
+    private ManifestFiles() {}
+
+    /** Looks on the class path, and then on disk. A folder's files are ordered by their paths. */
+    static List<Source> find(String location, @Nullable ClassLoader loader) {
+        if (location.isBlank()) {
+            throw new JarnetesException("load has an empty name; it must name a file or folder");
+        }
+        try {
+            String resource = location.replaceFirst("/+$", "");
+            // The roots of the class path would bring every library's files.
+            List<URL> urls =
+                    loader == null || resource.matches("\\.*")
+                            ? List.of()
+                            : Collections.list(loader.getResources(resource));
+            List<Source> found = new ArrayList<>();
+            for (URL url : urls) {
+                found.addAll(resource(url, location));
+                if (found.size() == 1 && !found.get(0).inFolder()) {
+                    break;
+                }
+            }
+            if (found.isEmpty() && Files.exists(Path.of(location))) {
+                found.addAll(onDisk(Path.of(location), location));
+            } else if (urls.isEmpty()) {
+                throw error(
+                        location,
+                        "there is no such resource on the class path, and no file "
+                                + Path.of(location).toAbsolutePath());
+            }
+            found.sort(Comparator.comparing(Source::relative));
+            return found;
+        } catch (IOException | UncheckedIOException | InvalidPathException e) {
+            throw error(location, e.toString());
+        }
+    }
+
+    static JarnetesException error(String file, String why) {
+        return new JarnetesException(file + " can't be loaded: " + why);
+    }
+
+    private static List<Source> resource(URL url, String location) throws IOException {
+        if (url.getProtocol().equals("file")) {
+            return onDisk(path(url), location);
+        }
+        URLConnection connection = url.openConnection();
+        // A cached jar is shared, and must not be closed.
+        connection.setUseCaches(false);
+        if (connection instanceof JarURLConnection entry && entry.getJarEntry().isDirectory()) {
+            try (JarFile jar = entry.getJarFile()) {
+                return inJar(jar, entry.getJarEntry().getName());
+            }
+        }
+        return List.of(read(location, "", connection.getInputStream()));
+    }
+
+    private static Path path(URL url) {
+        try {
+            return Path.of(url.toURI());
+        } catch (URISyntaxException e) {
+            // Some class loaders don't escape spaces.
+            return new File(url.getPath()).toPath();
+        }
+    }
+
+    private static List<Source> inJar(JarFile jar, String folder) throws IOException {
+        List<Source> found = new ArrayList<>();
+        for (JarEntry entry : Collections.list(jar.entries())) {
+            String name = entry.getName();
+            if (name.startsWith(folder) && isWanted(name.substring(folder.length()))) {
+                found.add(
+                        read(
+                                jar.getName() + "!/" + name,
+                                name.substring(folder.length()),
+                                jar.getInputStream(entry)));
+            }
+        }
+        return found;
+    }
+
+    private static List<Source> onDisk(Path path, String location) throws IOException {
+        if (!Files.isDirectory(path)) {
+            return List.of(read(location, "", Files.newInputStream(path)));
+        }
+        List<Source> found = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(path, FileVisitOption.FOLLOW_LINKS)) {
+            for (Path file : files.toList()) {
+                String relative = path.relativize(file).toString().replace(File.separatorChar, '/');
+                if (isWanted(relative) && !Files.isDirectory(file)) {
+                    found.add(read(file.toString(), relative, Files.newInputStream(file)));
+                }
+            }
+        }
+        return found;
+    }
+
+    /** Hidden files include the companions that macOS writes, such as {@code ._crd.yaml}. */
+    private static boolean isWanted(String relative) {
+        return relative.matches("(?i).*\\.(ya?ml|json)") && !("/" + relative).contains("/.");
+    }
+
+    /** Reads UTF-8, or UTF-16 with a byte order mark, which Windows PowerShell writes. */
+    private static Source read(String name, String relative, InputStream in) throws IOException {
+        try (in) {
+            byte[] bytes = in.readAllBytes();
+            boolean wide = bytes.length > 0 && (bytes[0] & 0xFE) == 0xFE;
+            Charset charset = wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+            String text = charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+            if (text.indexOf(0) >= 0) {
+                throw new CharacterCodingException();
+            }
+            // Files that were joined have a mark at the start of each part.
+            return new Source(
+                    name, relative, text.replaceAll("(?m)^\uFEFF", "").replaceAll("\r\n?", "\n"));
+        } catch (CharacterCodingException e) {
+            throw error(name, "unknown encoding: save the file as UTF-8");
+        }
+    }
+}

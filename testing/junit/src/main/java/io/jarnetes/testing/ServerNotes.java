@@ -1,0 +1,70 @@
+package io.jarnetes.testing;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The control plane's warnings, denied requests and skipped webhooks. */
+final class ServerNotes {
+
+    private static final String WARNING = "Warning: ";
+
+    /**
+     * @param kind DENIED or SKIPPED
+     * @param namespace empty for a request at the cluster scope
+     * @param user empty if the request was refused before its user was known
+     */
+    record Note(String kind, String namespace, String user, String request, String text) {}
+
+    /**
+     * What has happened since some time.
+     *
+     * @param revision the first one that was written
+     * @param notes the newest comes first
+     */
+    record Recent(long revision, List<Note> notes) {}
+
+    private ServerNotes() {}
+
+    /** Asks the control plane to keep notes, and to print its warnings. */
+    static void record(ServerProcess server, Duration limit) {
+        try {
+            server.command("record", limit);
+        } catch (JarnetesException e) {
+            if (!String.valueOf(e.getMessage()).contains("older than this library")) {
+                throw e;
+            }
+            warn(
+                    "the runtime is older than the library, so skipped webhooks and failures aren't reported");
+        }
+    }
+
+    static void warn(String text) {
+        System.err.println("jarnetes: warning: " + text);
+    }
+
+    /** Prints a line of the control plane's output if it is a warning. */
+    static void showWarning(String line) {
+        if (line.startsWith(WARNING)) {
+            warn(withAdviceForTests(line.substring(WARNING.length())));
+        }
+    }
+
+    /** The server recommends real workers, which a test's cluster can't have. */
+    private static String withAdviceForTests(String warning) {
+        return warning.contains(" was skipped: the pods ")
+                ? warning + ". To serve it from the test, call JarnetesCluster.redirectWebhooks"
+                : warning.replaceFirst("\\. Use real workers: .*", "");
+    }
+
+    static Recent since(JarnetesCluster cluster, Instant start) {
+        List<String> lines = cluster.command("notes " + start);
+        List<Note> notes = new ArrayList<>();
+        for (String line : lines.subList(1, lines.size())) {
+            String[] fields = line.split("\t", -1);
+            notes.add(0, new Note(fields[0], fields[1], fields[2], fields[3], fields[4]));
+        }
+        return new Recent(Long.parseLong(lines.get(0)), notes);
+    }
+}

@@ -1,0 +1,232 @@
+package io.jarnetes.testing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.RequestConfigBuilder;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.platform.testkit.engine.EngineTestKit;
+import org.opentest4j.TestAbortedException;
+
+/** Runs tests that fail, and reads what they print. */
+@Tag("e2e")
+class FailureReporterTest {
+
+    private static final String HEADING = "jarnetes: the cluster when ";
+
+    private static String output = "";
+
+    @BeforeAll
+    static void run() {
+        PrintStream err = System.err;
+        ByteArrayOutputStream told = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(told, true, StandardCharsets.UTF_8));
+        try {
+            assertThat(
+                            EngineTestKit.engine("junit-jupiter")
+                                    .selectors(
+                                            selectClass(ShopCase.class),
+                                            selectClass(BeforeEachCase.class),
+                                            selectClass(BeforeAllCase.class))
+                                    .execute()
+                                    .allEvents()
+                                    .executions()
+                                    .failed()
+                                    .list())
+                    .hasSize(4)
+                    .allSatisfy(failed ->
+                            assertThat(
+                                            failed.getTerminationInfo()
+                                                    .getExecutionResult()
+                                                    .getThrowable()
+                                                    .orElseThrow())
+                                    .hasMessage("as it must")
+                                    .hasNoSuppressedExceptions());
+        } finally {
+            System.setErr(err);
+        }
+        output = told.toString(StandardCharsets.UTF_8);
+    }
+
+    private static String report(String test) {
+        assertThat(output).containsOnlyOnce(HEADING + test + " failed:");
+        return output.substring(output.indexOf(HEADING + test))
+                .lines()
+                .skip(1)
+                .takeWhile(line -> line.startsWith("  "))
+                .collect(Collectors.joining("\n"));
+    }
+
+    @Test
+    void aPassingTestShowsEachWarningOnce() {
+        assertThat(
+                        output.lines()
+                                .filter(line -> line.startsWith("jarnetes: warning: "))
+                                .collect(Collectors.joining("\n")))
+                .containsOnlyOnce("\"shops.example.org\" was skipped")
+                .containsOnlyOnce("\"optional.example.org\" was skipped")
+                .containsOnlyOnce("this NetworkPolicy is not enforced")
+                .contains(
+                        "create shops in default: ",
+                        "redirectWebhooks",
+                        "the CRDs of cert-manager.io aren't loaded")
+                .doesNotContain("--workers");
+        assertThat(output).doesNotContain("ShopCase.passes", "ShopCase.aborted");
+    }
+
+    @Test
+    void aFailureShowsItsOwnCausesBeforeTheCleanUp() {
+        assertThat(report("ShopCase.inItsNamespace"))
+                .containsSubsequence(
+                        "Denied requests:",
+                        "list secrets by jane: secrets is forbidden: User \"jane\" cannot list",
+                        "Skipped webhooks:",
+                        "shops.example.org",
+                        "Warning events:",
+                        "NoLogin",
+                        "Not ready:",
+                        "/mine: it has no status")
+                .doesNotContain("earlier", "sample", "in default");
+        assertThat(report("ShopCase.withoutANamespace"))
+                .contains("Shop default/later")
+                .doesNotContain("earlier", "sample", "jane", "NoLogin");
+    }
+
+    @Test
+    void secretsStayOut() {
+        assertThat(output)
+                .contains(
+                        "ValidatingAdmissionPolicy 'echo' (the reason may quote the Secret)",
+                        "too weak: ***",
+                        "NoLogin: tried ***")
+                .doesNotContain("hunter2", "bmV2ZXI=");
+    }
+
+    @Test
+    void failuresInTheSetUpAreExplained() {
+        assertThat(report("BeforeEachCase.test")).contains("/each: it has no status");
+        assertThat(report("BeforeAllCase")).contains("/all: it has no status");
+    }
+
+    private static void create(KubernetesClient client, String namespace, String fields) {
+        client.resource("--- {apiVersion: " + fields + "}").inNamespace(namespace).create();
+    }
+
+    private static void shop(KubernetesClient client, String namespace, String name) {
+        create(client, namespace, "example.org/v1, kind: Shop, metadata: {name: " + name + "}");
+    }
+
+    private static void failWithShop(KubernetesClient client, String namespace, String name) {
+        shop(client, namespace, name);
+        throw new AssertionError("as it must");
+    }
+
+    @JarnetesTest(load = "shop-operator")
+    @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+    static class ShopCase {
+
+        @Test
+        @Order(1)
+        void passes(KubernetesClient client) {
+            shop(client, "default", "earlier");
+            create(
+                    client,
+                    "default",
+                    "networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: a}, spec: {podSelector: {}}");
+            assertThat(client.namespaces().withName("default").get().getMetadata().getLabels())
+                    .containsKey("shops");
+        }
+
+        @Test
+        @Order(2)
+        void inItsNamespace(KubernetesClient client, @TestNamespace String namespace) {
+            create(
+                    client,
+                    namespace,
+                    "v1, kind: Secret, metadata: {name: a}, stringData: {password: hunter2}");
+            create(
+                    client,
+                    namespace,
+                    "v1, kind: Event, metadata: {name: a}, type: Warning, reason: NoLogin, message: tried hunter2,"
+                            + " involvedObject: {kind: Shop, name: mine, namespace: "
+                            + namespace
+                            + "}");
+            for (String weak :
+                    List.of(
+                            "Secret, data: {password: bmV2ZXI=}",
+                            "ConfigMap, data: {password: hunter2}")) {
+                assertThatThrownBy(() ->
+                                create(
+                                        client,
+                                        namespace,
+                                        "v1, metadata: {name: weak}, kind: " + weak))
+                        .hasMessageContaining("too weak");
+            }
+            KubernetesClient jane =
+                    client.newClient(
+                                    new RequestConfigBuilder(
+                                                    client.getConfiguration().getRequestConfig())
+                                            .withImpersonateUsername("jane")
+                                            .build())
+                            .adapt(KubernetesClient.class);
+            assertThatThrownBy(() -> jane.secrets().inAnyNamespace().list())
+                    .hasMessageContaining("forbidden");
+            failWithShop(client, namespace, "mine");
+        }
+
+        @Test
+        void withoutANamespace(KubernetesClient client) {
+            failWithShop(client, "default", "later");
+        }
+
+        @Test
+        void aborted(KubernetesClient client, @TestNamespace String namespace) {
+            shop(client, namespace, "aborted");
+            throw new TestAbortedException();
+        }
+
+        @AfterEach
+        void cleanUp(KubernetesClient client) {
+            client.genericKubernetesResources("example.org/v1", "Shop")
+                    .inNamespace("default")
+                    .withName("later")
+                    .delete();
+        }
+    }
+
+    @JarnetesTest(load = "shop-operator")
+    static class BeforeEachCase {
+        @BeforeEach
+        void prepare(KubernetesClient client, @TestNamespace String namespace) {
+            failWithShop(client, namespace, "each");
+        }
+
+        @Test
+        void test() {}
+    }
+
+    @JarnetesTest(load = "shop-operator")
+    static class BeforeAllCase {
+        @BeforeAll
+        static void prepare(KubernetesClient client, @TestNamespace String namespace) {
+            failWithShop(client, namespace, "all");
+        }
+
+        @Test
+        void test() {}
+    }
+}

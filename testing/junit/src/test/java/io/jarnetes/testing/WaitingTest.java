@@ -1,0 +1,179 @@
+package io.jarnetes.testing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Namespaced;
+import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.model.annotation.Group;
+import io.fabric8.kubernetes.model.annotation.Version;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("e2e")
+class WaitingTest {
+
+    private static final JarnetesCluster CLUSTER =
+            JarnetesCluster.builder().checkPods().load("shop-operator/crds").start();
+
+    private final KubernetesClient client = CLUSTER.client();
+
+    /** Its class drops the conditions. */
+    @Group("example.org")
+    @Version("v1")
+    public static final class Shop extends CustomResource<Object, Shop.Status>
+            implements Namespaced {
+        private static final long serialVersionUID = 1;
+
+        @JsonIgnoreProperties(ignoreUnknown = true)
+        public record Status(String url) {}
+    }
+
+    @AfterAll
+    static void stop() {
+        CLUSTER.close();
+    }
+
+    private GenericKubernetesResource workload(
+            String kind, String name, String image, String account) {
+        String yaml =
+                """
+                apiVersion: apps/v1
+                kind: %1$s
+                metadata: {name: %2$s, namespace: default}
+                spec:
+                  selector: {matchLabels: {app: %2$s}}
+                  template:
+                    metadata: {labels: {app: %2$s}}
+                    spec:
+                      containers: [{name: main, image: "%3$s"}]
+                      serviceAccountName: %4$s
+                      terminationGracePeriodSeconds: 0
+                """
+                        .formatted(kind, name, image, account);
+        return client.resource(
+                        client.getKubernetesSerialization()
+                                .unmarshal(yaml, GenericKubernetesResource.class))
+                .serverSideApply();
+    }
+
+    private void patch(HasMetadata item, String json) {
+        client.resource(item).patch(PatchContext.of(PatchType.JSON_MERGE), json.replace('\'', '"'));
+    }
+
+    private static void assertNotReady(HasMetadata item, String... causes) {
+        assertThatThrownBy(() -> CLUSTER.awaitReady(item, Duration.ofMillis(50)))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContainingAll(causes);
+    }
+
+    private void awaitWarning(String reason) throws Exception {
+        client.v1()
+                .events()
+                .inNamespace("default")
+                .withField("reason", reason)
+                .informOnCondition(events -> !events.isEmpty())
+                .get(1, TimeUnit.MINUTES);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Deployment", "StatefulSet", "DaemonSet"})
+    void aRolloutIsAwaited(String kind) {
+        String name = kind.toLowerCase(Locale.ROOT);
+        for (String image : List.of("web:1", "web:2")) {
+            CLUSTER.awaitReady(workload(kind, name, image, "default"));
+            assertThat(
+                            client.pods()
+                                    .inNamespace("default")
+                                    .withLabel("app", name)
+                                    .list()
+                                    .getItems())
+                    .filteredOn(pod -> !pod.isMarkedForDeletion())
+                    .extracting(pod -> pod.getSpec().getContainers().get(0).getImage())
+                    .containsOnly(image);
+        }
+    }
+
+    @Test
+    void aTypedResourceWaitsForItsController() {
+        client.getKubernetesSerialization().registerKubernetesResource(Shop.class);
+        Shop wanted = new Shop();
+        wanted.getMetadata().setName("typed");
+        wanted.getMetadata().setNamespace("default");
+        Shop shop = client.resource(wanted).create();
+        assertNotReady(shop, "Shop default/typed isn't ready after 0.05 s: it has no status");
+
+        client.resource(shop)
+                .subresource("status")
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        """
+                        {"status": {"url": "a", "conditions":
+                          [{"type": "Ready", "status": "True", "observedGeneration": 1}]}}
+                        """);
+        assertThat(CLUSTER.awaitReady(shop).getStatus().url()).isEqualTo("a");
+        patch(shop, "{'spec': {'size': 2}, 'metadata': {'finalizers': ['example.org/tidy']}}");
+        assertNotReady(shop, "no controller has reported on generation 2");
+
+        client.resource(shop).delete();
+        assertThatThrownBy(() -> CLUSTER.awaitDeleted(shop, Duration.ZERO))
+                .hasMessageContaining(
+                        "it is being deleted, and has the finalizers [example.org/tidy]");
+        patch(shop, "{'metadata': {'finalizers': null}}");
+        client.resource(wanted).create();
+        CLUSTER.awaitDeleted(shop);
+        assertNotReady(shop, "it has no status");
+    }
+
+    @Test
+    void aTimeOutNamesItsCause() throws Exception {
+        HasMetadata image = workload("Deployment", "image", "web:404", "default");
+        HasMetadata account = workload("StatefulSet", "account", "web", "nobody");
+        awaitWarning("Failed");
+        awaitWarning("FailedCreate");
+        client.pods()
+                .inNamespace("default")
+                .withLabel("app", "image")
+                .informOnCondition(pods ->
+                        pods.stream()
+                                .anyMatch(pod -> pod.getStatus().toString().contains("ImagePull")))
+                .get(1, TimeUnit.MINUTES);
+        assertNotReady(
+                image,
+                "Pod default/image-",
+                "container main is waiting",
+                "ImagePull",
+                "Warning events:");
+        assertThatThrownBy(() -> CLUSTER.awaitReady(account, Duration.ZERO))
+                .hasMessageContainingAll("0 of 1 replicas", "serviceaccount \"nobody\" not found")
+                .hasMessageNotContaining("default/image");
+    }
+
+    @Test
+    void aRefusedManifestIsNamed(@TempDir Path dir) throws IOException {
+        Path file =
+                Files.writeString(
+                        dir.resolve("a.yaml"),
+                        "{apiVersion: a.org/v1, kind: Unknown, metadata: {name: a}}");
+        assertThatThrownBy(() ->
+                        Manifests.load(client, List.of(dir.toString()), () -> {}, Duration.ZERO))
+                .hasMessageStartingWith(file + " can't be loaded: Unknown a: ");
+    }
+}
