@@ -102,7 +102,7 @@ public final class Owner {
             default ->
                     throw new UserException(
                             "unknown command; the commands are save NAME, reset NAME, advance"
-                                    + " DURATION, kubeconfig and keep");
+                                    + " DURATION, record, notes TIME, kubeconfig and keep");
         }
         return List.of();
     }

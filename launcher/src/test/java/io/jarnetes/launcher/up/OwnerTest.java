@@ -68,6 +68,6 @@ class OwnerTest {
         assertThat(ask("rest x"))
                 .isEqualTo(
                         "error rest x: unknown command; the commands are save NAME, reset NAME,"
-                                + " advance DURATION, kubeconfig and keep");
+                                + " advance DURATION, record, notes TIME, kubeconfig and keep");
     }
 }
