@@ -65,7 +65,13 @@ public final class WatchHandler {
         try (ObjectWatch stream = open(store, context, options)) {
             start(response, encoder);
             response.onClose(stream::close);
-            follow(stream, frames, response, deadline(options));
+            try {
+                follow(stream, frames, response, deadline(options));
+            } catch (ApiException e) {
+                // A conversion has failed. Without the error, the client would resume at the same
+                // event for ever, even after the object is gone.
+                response.write(frames.error(e.status().toTree()));
+            }
         } catch (WatchRefused refused) {
             start(response, encoder);
             response.write(frames.error(refused.status.toTree()));
