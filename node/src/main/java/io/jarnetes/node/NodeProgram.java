@@ -67,6 +67,7 @@ public final class NodeProgram implements Program {
     private final Flag<Boolean> help = flags.bool("help", false, "Print this text.");
 
     private volatile Supplier<List<Activity>> activities = List::of;
+    private volatile boolean ready;
 
     @Override
     public String name() {
@@ -76,6 +77,11 @@ public final class NodeProgram implements Program {
     @Override
     public List<Activity> activities() {
         return activities.get();
+    }
+
+    /** Whether all nodes have reported themselves Ready in this run. */
+    public boolean isReady() {
+        return ready;
     }
 
     @Override
@@ -119,7 +125,11 @@ public final class NodeProgram implements Program {
                         checkPods.get());
         try (SimulatedNodes running = SimulatedNodes.start(config, invocation.time(), log)) {
             activities = running.supervisor()::activities;
-            running.ready().thenRun(() -> log.info("Nodes are ready", "count", nodes.size()));
+            running.ready()
+                    .thenRun(() -> {
+                        ready = true;
+                        log.info("Nodes are ready", "count", nodes.size());
+                    });
             return running.awaitExit(invocation.stop());
         }
     }

@@ -305,10 +305,11 @@ public final class NodeLifecycleController {
                 : "";
     }
 
-    private Node markUnknown(Node node) {
+    /** A copy of the node with the status that it gets when its kubelet has become silent. */
+    public static ObjectNode unknown(Node node, Instant since) {
         ObjectNode tree = node.copy();
         ObjectNode status = tree.withObjectProperty("status");
-        String now = KubeObject.time(clock.instant());
+        String now = KubeObject.time(since);
         for (String type : CONDITIONS) {
             ObjectNode condition = condition(status, type);
             boolean never = condition == null;
@@ -328,6 +329,11 @@ public final class NodeLifecycleController {
                             : "Kubelet stopped posting node status.");
             condition.put("lastTransitionTime", now);
         }
+        return tree;
+    }
+
+    private Node markUnknown(Node node) {
+        ObjectNode tree = unknown(node, clock.instant());
         log.info("Node is unresponsive", "node", node.name());
         Node marked = new Node(client.update(Resource.NODES, tree, "status"));
         if (node.ready()) {

@@ -348,21 +348,29 @@ public final class CommandLines {
     }
 
     private List<String> controllerManager() {
-        return List.of(
-                "--kubeconfig=" + file("kube-controller-manager.kubeconfig"),
-                "--bind-address=127.0.0.1",
-                "--secure-port=" + ports.controllerManager(),
-                "--client-ca-file=" + file("ca.crt"),
-                "--use-service-account-credentials=true",
-                "--service-account-private-key-file=" + file("service-accounts.key"),
-                "--root-ca-file=" + file("ca.crt"),
-                "--cluster-signing-cert-file=" + file("ca.crt"),
-                "--cluster-signing-key-file=" + file("ca.key"),
-                "--cluster-name=kubernetes",
-                "--cluster-cidr=" + POD_RANGE,
-                SERVICE_RANGE_FLAG,
-                IDENTITY + "=" + identity,
-                "--v=" + options.verbosity());
+        List<String> args =
+                new ArrayList<>(
+                        List.of(
+                                "--kubeconfig=" + file("kube-controller-manager.kubeconfig"),
+                                "--bind-address=127.0.0.1",
+                                "--secure-port=" + ports.controllerManager(),
+                                "--client-ca-file=" + file("ca.crt"),
+                                "--use-service-account-credentials=true",
+                                "--service-account-private-key-file="
+                                        + file("service-accounts.key"),
+                                "--root-ca-file=" + file("ca.crt"),
+                                "--cluster-signing-cert-file=" + file("ca.crt"),
+                                "--cluster-signing-key-file=" + file("ca.key"),
+                                "--cluster-name=kubernetes",
+                                "--cluster-cidr=" + POD_RANGE,
+                                SERVICE_RANGE_FLAG,
+                                IDENTITY + "=" + identity,
+                                "--v=" + options.verbosity()));
+        if (options.temporary()) {
+            // Otherwise a test that stops a node would wait up to 10 s after an earlier test's.
+            args.add("--node-eviction-rate=1000");
+        }
+        return args;
     }
 
     private List<String> scheduler() {
@@ -397,7 +405,7 @@ public final class CommandLines {
         return new Line(Switches.NODES, "node", args);
     }
 
-    List<String> nodeNames() {
+    public List<String> nodeNames() {
         return IntStream.range(0, options.nodes()).mapToObj(node -> "node-" + node).toList();
     }
 }

@@ -60,7 +60,7 @@ public final class Switches {
                 .orElse(line);
     }
 
-    private List<String> runningNodes() {
+    public List<String> runningNodes() {
         return lines.nodeNames().stream().filter(node -> !stoppedNodes.contains(node)).toList();
     }
 

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * The informers, queues and tasks of the controllers, scheduler and nodes in this process. They say
  * exactly when they are done, which no time of silence in etcd does.
  */
-final class Activities {
+public final class Activities {
 
     private static final long POLL_NANOS = 500_000;
 
@@ -38,7 +38,7 @@ final class Activities {
     /**
      * @param limit of each wait, after which it fails with a {@link UserException}
      */
-    Activities(List<Program> running, Duration limit) {
+    public Activities(List<Program> running, Duration limit) {
         this.running = running;
         this.limit = limit;
     }
@@ -90,6 +90,16 @@ final class Activities {
         }
     }
 
+    /** Waits until the informers have recovered from the loss of their watches. */
+    public void reconnect() {
+        for (Activity activity : all()) {
+            if (activity instanceof Informer informer) {
+                informer.reconnect();
+            }
+        }
+        awaitInformers();
+    }
+
     private static boolean behind(Informer informer, Map<String, Long> changes) {
         Resource resource = informer.resource();
         return informer.behind(
@@ -108,7 +118,7 @@ final class Activities {
     }
 
     /** Whether only a timer, or somebody else's write, can cause another write. */
-    boolean atRest() {
+    public boolean atRest() {
         wakeTasks();
         return busy().isEmpty();
     }

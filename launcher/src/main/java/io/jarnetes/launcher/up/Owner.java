@@ -93,6 +93,17 @@ public final class Owner {
                 Duration by = duration(argument);
                 cluster.join().advance(by);
             }
+            case "token" -> {
+                return List.of(cluster.join().tests().standIns().token(argument));
+            }
+            case "redirect" -> {
+                return List.of(cluster.join().tests().standIns().redirect(argument));
+            }
+            case "end-redirect" -> cluster.join().tests().standIns().endRedirect(argument);
+            case "restart-apiserver" -> cluster.join().tests().faults().restartApiServer();
+            case "stop-node" -> cluster.join().tests().faults().stopNode(argument);
+            case "start-node" -> cluster.join().tests().faults().startNode(argument);
+            case "compact" -> cluster.join().tests().faults().compact();
             case "kubeconfig" -> cluster.join().kubeconfig();
             case "record" -> NoteCommands.record(cluster.join().tap(), out);
             case "notes" -> {
@@ -102,7 +113,10 @@ public final class Owner {
             default ->
                     throw new UserException(
                             "unknown command; the commands are save NAME, reset NAME, advance"
-                                    + " DURATION, record, notes TIME, kubeconfig and keep");
+                                    + " DURATION, token NAMESPACE/NAME,"
+                                    + " redirect NAMESPACE/NAME PORT, end-redirect NAMESPACE/NAME,"
+                                    + " restart-apiserver, stop-node NAME, start-node NAME,"
+                                    + " compact, record, notes TIME, kubeconfig and keep");
         }
         return List.of();
     }

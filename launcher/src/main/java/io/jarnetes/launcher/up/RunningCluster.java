@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.up;
 
 import io.jarnetes.apiserver.server.KubeApiserver;
+import io.jarnetes.apiserver.server.overrides.Overrides;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.output.Sentence;
@@ -25,6 +26,7 @@ import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.members.MemberStarts;
 import io.jarnetes.launcher.reset.Snapshots;
 import io.jarnetes.launcher.staticpods.StaticPods;
+import io.jarnetes.launcher.temporary.TestControls;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.workers.DockerWorkers;
 import io.jarnetes.node.ControlPlaneNode;
@@ -63,6 +65,7 @@ public final class RunningCluster implements AutoCloseable {
     private final AdministratorKey administratorKey;
     private final EtcdMembers members = new EtcdMembers();
     private final ServerTime time = new ServerTime();
+    private final Overrides overrides = new Overrides();
     private final List<Program> running = new CopyOnWriteArrayList<>();
     private final DockerWorkers workers;
     private final Components components;
@@ -76,7 +79,7 @@ public final class RunningCluster implements AutoCloseable {
     private final CompletableFuture<Void> wasReady = new CompletableFuture<>();
     private Map<String, Supplier<Program>> usualPrograms = Map.of();
     private volatile Instant launched = Instant.EPOCH;
-    private @Nullable Snapshots snapshots;
+    private @Nullable TestControls tests;
     private @Nullable UpConsole console;
 
     /** False for an ordinary start, which saves the request that lists the Nodes. */
@@ -170,7 +173,7 @@ public final class RunningCluster implements AutoCloseable {
     private Program newProgram(CommandLines.Line line) {
         return switch (line.program()) {
             case "etcd" -> starts.program(line.component());
-            case "kube-apiserver" -> new KubeApiserver(members.tap());
+            case "kube-apiserver" -> new KubeApiserver(members.tap(), overrides);
             case "kube-controller-manager" -> new KubeControllerManager(headStart);
             case ControlPlaneNode.NAME ->
                     new ControlPlaneNode(
@@ -363,11 +366,11 @@ public final class RunningCluster implements AutoCloseable {
     }
 
     public void save(String name) {
-        snapshots().save(name);
+        tests().save(name);
     }
 
     public void reset(String name) {
-        snapshots().reset(name);
+        tests().reset(name);
     }
 
     public void advance(Duration by) {
@@ -383,12 +386,22 @@ public final class RunningCluster implements AutoCloseable {
         }
     }
 
-    private synchronized Snapshots snapshots() {
+    synchronized TestControls tests() {
         requireTemporary();
-        if (snapshots == null) {
-            snapshots = new Snapshots(etcdEndpoints(), insecureEtcd() ? null : pki(), running);
+        if (tests == null) {
+            tests =
+                    new TestControls(
+                            new TestControls.Parts(
+                                    running,
+                                    lines,
+                                    pki(),
+                                    switches,
+                                    overrides,
+                                    time.clock(),
+                                    dataDir()),
+                            new Snapshots(etcdEndpoints(), insecureEtcd() ? null : pki(), running));
         }
-        return snapshots;
+        return tests;
     }
 
     @Override
@@ -410,8 +423,8 @@ public final class RunningCluster implements AutoCloseable {
         // The other components give up their leases as they stop, for which they need etcd.
         members.liftFaults();
         synchronized (this) {
-            if (snapshots != null) {
-                snapshots.close();
+            if (tests != null) {
+                tests.close();
             }
         }
         administratorKey.close();

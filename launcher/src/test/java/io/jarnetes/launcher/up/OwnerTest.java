@@ -68,6 +68,9 @@ class OwnerTest {
         assertThat(ask("rest x"))
                 .isEqualTo(
                         "error rest x: unknown command; the commands are save NAME, reset NAME,"
-                                + " advance DURATION, record, notes TIME, kubeconfig and keep");
+                                + " advance DURATION, token NAMESPACE/NAME,"
+                                + " redirect NAMESPACE/NAME PORT, end-redirect NAMESPACE/NAME,"
+                                + " restart-apiserver, stop-node NAME, start-node NAME,"
+                                + " compact, record, notes TIME, kubeconfig and keep");
     }
 }

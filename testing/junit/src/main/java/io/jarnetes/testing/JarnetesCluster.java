@@ -47,6 +47,7 @@ public final class JarnetesCluster implements AutoCloseable {
     private final ServerProcess server;
     private final KubernetesClient client;
     private final Set<String> testNamespaces = ConcurrentHashMap.newKeySet();
+    private final OperatorAccess operators;
     private volatile boolean closed;
     private volatile boolean lent;
 
@@ -56,6 +57,7 @@ public final class JarnetesCluster implements AutoCloseable {
         this.settings = settings;
         this.dir = dir;
         this.server = server;
+        this.operators = new OperatorAccess(dir, line -> server.command(line, SILENCE_LIMIT));
         this.kubeconfig = dir.resolve("pki/admin.kubeconfig");
         this.client = Clients.connect(AdminConfig.read(dir.resolve("pki")));
     }
@@ -140,6 +142,28 @@ public final class JarnetesCluster implements AutoCloseable {
     }
 
     /**
+     * A client with the user, groups and default namespace that a Pod of this ServiceAccount has.
+     * It stays valid as long as the cluster runs, and closing it has no effect. All RBAC rules so
+     * far apply when this returns.
+     *
+     * @throws JarnetesException if there is no such ServiceAccount
+     */
+    public KubernetesClient clientFor(String namespace, String serviceAccount) {
+        return operators.clientFor(client.getConfiguration(), namespace, serviceAccount);
+    }
+
+    /**
+     * Leads all admission and conversion webhooks of a Service to an HTTPS port on 127.0.0.1,
+     * whatever their {@code caBundle}. This lasts until the result is closed or replaced by another
+     * call. The server may start afterwards, with the result's certificate.
+     *
+     * @throws JarnetesException if the Service doesn't exist and no webhook names it
+     */
+    public WebhookRedirect redirectWebhooks(String namespace, String service, int port) {
+        return operators.redirect(namespace, service, port);
+    }
+
+    /**
      * The administrator's kubeconfig, for other clients. The official one reads it with {@code
      * Config.fromConfig(cluster.kubeconfig().toString())}, and kubectl with {@code --kubeconfig}.
      */
@@ -221,6 +245,29 @@ public final class JarnetesCluster implements AutoCloseable {
             throw new IllegalArgumentException("time only moves forward, not by " + by);
         }
         command("advance " + by);
+    }
+
+    /** Restarts the API server on its port, which ends all watches, and waits until it is ready. */
+    public void restartApiServer() {
+        command("restart-apiserver");
+    }
+
+    /**
+     * Stops a simulated node, such as {@code node-0}, and waits until it and its Pods aren't ready.
+     * A {@link #reset()} starts it again.
+     */
+    public void stopNode(String name) {
+        command("stop-node " + OperatorAccess.checked(name, "node"));
+    }
+
+    /** Starts a node that {@link #stopNode} has stopped, and waits until it is ready. */
+    public void startNode(String name) {
+        command("start-node " + OperatorAccess.checked(name, "node"));
+    }
+
+    /** Drops the history: all watches end with 410 Gone, and informers must list again. */
+    public void compact() {
+        command("compact");
     }
 
     private static String checked(String name) {
@@ -317,6 +364,7 @@ public final class JarnetesCluster implements AutoCloseable {
 
     private void stop() {
         closed = true;
+        operators.close();
         Clients.close(client);
         server.close();
     }

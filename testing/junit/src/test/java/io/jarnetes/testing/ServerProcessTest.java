@@ -38,6 +38,25 @@ class ServerProcessTest {
         }
     }
 
+    @Test
+    void resultsStayOutOfErrorsAndAnOlderRuntimeIsNamed() {
+        try (ServerProcess server =
+                shell(
+                        """
+                        echo ready in 0 s
+                        read -r command; echo "| secret"; echo a notice; echo "ok $command"
+                        read -r command; echo "error $command: unknown command; the commands are"
+                        """)) {
+            assertThat(server.command("token a/b", LIMIT)).containsExactly("secret");
+            assertThatThrownBy(() -> server.command("compact", LIMIT))
+                    .hasMessageStartingWith(
+                            "compact: the control plane is older than this library");
+            assertThatThrownBy(() -> server.command("compact", LIMIT))
+                    .hasMessageContaining("a notice")
+                    .hasMessageNotContaining("secret");
+        }
+    }
+
     /** {@code cat} ends when its input is closed; nobody kills it. */
     @Test
     void theProcessEndsWithItsInput() {

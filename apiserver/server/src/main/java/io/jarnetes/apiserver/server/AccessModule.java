@@ -11,6 +11,7 @@ import io.jarnetes.apiserver.server.authentication.UnionAuthenticator;
 import io.jarnetes.apiserver.server.authentication.X509Authenticator;
 import io.jarnetes.apiserver.server.authentication.jwt.AuthenticationFile;
 import io.jarnetes.apiserver.server.authentication.jwt.JwtTokens;
+import io.jarnetes.apiserver.server.authentication.serviceaccounts.LastingTokens;
 import io.jarnetes.apiserver.server.authentication.serviceaccounts.ServiceAccountTokens;
 import io.jarnetes.apiserver.server.authentication.serviceaccounts.ServiceAccountValidator;
 import io.jarnetes.apiserver.server.authentication.tokens.AudienceAgnostic;
@@ -68,6 +69,7 @@ interface AccessModule {
                         files.keys(),
                         audiences,
                         new ServiceAccountValidator(listers, config.tokens().lookup(), clock)));
+        parts.add(new AudienceAgnostic(new LastingTokens(config.overrides(), listers), audiences));
         if (config.authentication().bootstrapTokens()) {
             parts.add(new AudienceAgnostic(new BootstrapTokens(listers, clock), audiences));
         }

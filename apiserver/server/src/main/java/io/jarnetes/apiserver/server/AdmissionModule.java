@@ -148,7 +148,7 @@ interface AdmissionModule {
 
     @Provides
     static NodeRoutes nodes(ApiServerConfig config, Listers listers, AccessFiles files) {
-        return new NodeRoutes(listers, config.kubelets(), files.kubelets());
+        return new NodeRoutes(listers, config.kubelets(), files.kubelets(), config.overrides());
     }
 
     @Binds

@@ -120,7 +120,9 @@ public final class ApiServer implements AutoCloseable {
         }
         closer.add(parts.aggregation(), Aggregation::close);
         Followers followers = closer.add(parts.followers(), Followers::close);
-        followers.start().thenRun(() -> hooks.finish(Hooks.INFORMERS));
+        followers
+                .start(parts.storage(), config.overrides())
+                .thenRun(() -> hooks.finish(Hooks.INFORMERS));
         parts.specialStores().register();
 
         HttpServer server = parts.httpServer();
@@ -138,6 +140,11 @@ public final class ApiServer implements AutoCloseable {
      */
     public CompletableFuture<Throwable> failure() {
         return failure;
+    }
+
+    void catchUp() {
+        parts.customResources().catchUp();
+        parts.followers().catchUp(storage());
     }
 
     Storage storage() {

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server;
 
+import io.jarnetes.apiserver.server.admission.Catalog;
 import io.jarnetes.apiserver.server.admission.policies.Policies;
 import io.jarnetes.apiserver.server.admission.webhooks.Webhooks;
 import io.jarnetes.apiserver.server.aggregation.Aggregation;
@@ -7,7 +8,9 @@ import io.jarnetes.apiserver.server.authorization.PodIndex;
 import io.jarnetes.apiserver.server.authorization.RbacPolicy;
 import io.jarnetes.apiserver.server.flowcontrol.FlowControl;
 import io.jarnetes.apiserver.server.informers.Informer;
+import io.jarnetes.apiserver.server.overrides.Overrides;
 import io.jarnetes.apiserver.server.registry.Registry;
+import io.jarnetes.apiserver.server.storage.Storage;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.metrics.Metrics;
@@ -77,18 +80,32 @@ final class Followers implements AutoCloseable {
     }
 
     /** Starts all informers; completes when each has delivered the existing objects. */
-    CompletableFuture<Void> start() {
+    CompletableFuture<Void> start(Storage storage, Overrides overrides) {
         for (Follower each : followers) {
-            informers.add(
+            Informer informer =
                     Informer.start(
                             registry.store(each.group(), each.resource()),
                             each.sink(),
                             metrics,
                             supervisor,
-                            log));
+                            log);
+            informers.add(informer);
+            if (each.resource().endsWith("webhookconfigurations")
+                    && each.sink() instanceof Catalog<?> webhooks) {
+                // A test that serves webhooks expects a new configuration to apply at once.
+                webhooks.refreshWith(() -> {
+                    if (overrides.hasRedirects()) {
+                        informer.catchUp(storage);
+                    }
+                });
+            }
         }
         return CompletableFuture.allOf(
                 informers.stream().map(Informer::synced).toArray(CompletableFuture[]::new));
+    }
+
+    void catchUp(Storage storage) {
+        informers.forEach(informer -> informer.catchUp(storage));
     }
 
     @Override

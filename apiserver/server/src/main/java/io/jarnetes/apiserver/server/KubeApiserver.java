@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server;
 import io.jarnetes.apiserver.server.health.ComponentPorts;
 import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.apiserver.server.options.ApiServerFlags;
+import io.jarnetes.apiserver.server.overrides.Overrides;
 import io.jarnetes.apiserver.server.routes.ServerVersion;
 import io.jarnetes.apiserver.server.storage.Storage;
 import io.jarnetes.apiserver.server.storage.etcd.EtcdConnection;
@@ -27,19 +28,21 @@ import org.jspecify.annotations.Nullable;
 public final class KubeApiserver implements Program {
 
     private final Tap tap;
-    private volatile @Nullable Storage storage;
+    private final Overrides overrides;
+    private volatile @Nullable ApiServer started;
     private @Nullable EtcdConnection etcd;
     private List<String> etcdServers = List.of();
 
     public KubeApiserver() {
-        this(new Tap());
+        this(new Tap(), new Overrides());
     }
 
     /**
      * @param tap is told of writes and of their delivery to watches
      */
-    public KubeApiserver(Tap tap) {
+    public KubeApiserver(Tap tap, Overrides overrides) {
         this.tap = tap;
+        this.overrides = overrides;
     }
 
     @Override
@@ -49,7 +52,12 @@ public final class KubeApiserver implements Program {
 
     /** The storage of the server; empty until it has started. */
     public Optional<Storage> storage() {
-        return Optional.ofNullable(storage);
+        return Optional.ofNullable(started).map(ApiServer::storage);
+    }
+
+    /** Waits until all RBAC rules, webhooks, policies and CRDs in etcd apply to requests. */
+    public void catchUp() {
+        Optional.ofNullable(started).ifPresent(ApiServer::catchUp);
     }
 
     /** Replaces the URLs of {@code --etcd-servers}, before the server's start or while it runs. */
@@ -140,10 +148,10 @@ public final class KubeApiserver implements Program {
         log.info("Version: " + ServerVersion.GIT_VERSION);
         try (ApiServer server =
                 start(
-                        flags.config().withComponents(ComponentPorts.of(invocation.env())),
+                        flags.config().within(ComponentPorts.of(invocation.env()), overrides),
                         invocation,
                         log)) {
-            storage = server.storage();
+            started = server;
             notifyServiceManager(invocation, log);
             return awaitEnd(invocation.stop(), server.failure(), log);
         } catch (InterruptedIOException e) {

@@ -164,6 +164,11 @@ public final class Informer implements Activity, AutoCloseable {
         return number(reflector.delivered()) < revision && !reflector.failing();
     }
 
+    /** Tries again at once if it has failed, for a caller who knows that the server is back. */
+    public void reconnect() {
+        reflector.reconnect();
+    }
+
     /** Begins to list and watch; further calls have no effect. */
     public Informer start() {
         lock.lock();

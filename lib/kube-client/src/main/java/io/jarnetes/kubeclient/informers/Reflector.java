@@ -12,7 +12,9 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -73,6 +75,7 @@ final class Reflector implements Runnable, AutoCloseable {
     private final Log log;
     private final Sink sink;
     private final SharedParts parts = new SharedParts();
+    private final Semaphore retries = new Semaphore(0);
     private volatile boolean closed;
     private boolean listed;
     private volatile boolean failing;
@@ -125,9 +128,11 @@ final class Reflector implements Runnable, AutoCloseable {
                     if (e.code() != 0 && !e.tooManyRequests()) {
                         version = "";
                     }
-                    Thread.sleep(
-                            Math.max(backoff, e.retryAfter().toMillis())
-                                    + ThreadLocalRandom.current().nextLong(backoff));
+                    var _ =
+                            retries.tryAcquire(
+                                    Math.max(backoff, e.retryAfter().toMillis())
+                                            + ThreadLocalRandom.current().nextLong(backoff),
+                                    TimeUnit.MILLISECONDS);
                     backoff = Math.min(backoff * 2, LAST_BACKOFF_MILLIS);
                 }
             }
@@ -144,6 +149,14 @@ final class Reflector implements Runnable, AutoCloseable {
     /** Whether it is closed, or has failed to list or watch and hasn't succeeded since. */
     boolean failing() {
         return failing || closed;
+    }
+
+    /** Ends the back-off after a failure. It counts as failing again only if the next try fails. */
+    void reconnect() {
+        if (failing) {
+            failing = false;
+            retries.release();
+        }
     }
 
     boolean watching() {

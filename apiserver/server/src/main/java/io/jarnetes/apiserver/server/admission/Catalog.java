@@ -20,6 +20,7 @@ public final class Catalog<T> implements Informer.Sink {
     private final Map<String, List<T>> byName = new TreeMap<>();
     private final CountDownLatch known = new CountDownLatch(1);
     private volatile List<T> all = List.of();
+    private volatile Runnable refresh = () -> {};
 
     /**
      * @param reader tells what an object holds, such as the webhooks of a configuration
@@ -33,8 +34,14 @@ public final class Catalog<T> implements Informer.Sink {
         return all;
     }
 
+    /** Sets what {@link #awaitKnown} does first, to bring this catalog up to date. */
+    public void refreshWith(Runnable action) {
+        refresh = action;
+    }
+
     /** Whether the existing objects are known; waits a little for them. */
     public boolean awaitKnown() {
+        refresh.run();
         if (known.getCount() == 0) {
             return true;
         }

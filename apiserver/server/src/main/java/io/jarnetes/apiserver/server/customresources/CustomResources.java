@@ -79,7 +79,7 @@ public final class CustomResources implements ServedResources, OpenApiDocuments,
 
     private final LocalServices services;
     private final CompletableFuture<Void> synced = new CompletableFuture<>();
-    private @Nullable Informer informer;
+    private volatile @Nullable Informer informer;
 
     /**
      * Prepares everything; {@link #start} begins to follow the definitions.
@@ -148,6 +148,15 @@ public final class CustomResources implements ServedResources, OpenApiDocuments,
         }
         informer = Informer.start(definitions(), controller, metrics, supervisor, log);
         informer.synced().thenRun(() -> synced.complete(null));
+    }
+
+    /** Waits until the definitions are served as etcd has them now. */
+    public void catchUp() {
+        start();
+        Informer running = informer;
+        if (running != null) {
+            running.catchUp(storage);
+        }
     }
 
     @Override

@@ -4,7 +4,9 @@ import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.registry.ListOptions;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Store;
+import io.jarnetes.apiserver.server.storage.Lister;
 import io.jarnetes.apiserver.server.storage.ObjectWatch;
+import io.jarnetes.apiserver.server.storage.Storage;
 import io.jarnetes.apiserver.server.storage.StoredObject;
 import io.jarnetes.apiserver.server.storage.WatchEvent;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
@@ -18,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
@@ -30,6 +33,7 @@ public final class Informer implements AutoCloseable {
 
     private static final Duration WAIT = Duration.ofSeconds(30);
     private static final long RETRY_MILLIS = 200;
+    private static final long POLL_NANOS = 500_000;
 
     private final Store store;
     private final Sink sink;
@@ -39,6 +43,9 @@ public final class Informer implements AutoCloseable {
     private final Thread thread;
     private volatile boolean closed;
     private volatile @Nullable ObjectWatch stream;
+
+    /** The revision up to which the sink has all changes. */
+    private volatile long delivered;
 
     /** Receives what an informer sees; called only by its thread. */
     public interface Sink {
@@ -93,6 +100,24 @@ public final class Informer implements AutoCloseable {
     /** Completes when the sink has received all objects once. */
     public CompletableFuture<Void> synced() {
         return synced;
+    }
+
+    /**
+     * Waits until the sink has every change that is in etcd now.
+     *
+     * @throws ApiException if that takes too long
+     */
+    public void catchUp(Storage storage) {
+        Lister lister = storage.lister(store.resource().group(), store.resource().resource());
+        long wanted = lister == null ? 0 : lister.announceChanges();
+        long end = System.nanoTime() + WAIT.toNanos();
+        while (delivered < wanted && !closed) {
+            if (System.nanoTime() - end > 0 || Thread.currentThread().isInterrupted()) {
+                throw ApiException.serviceUnavailable(
+                        "the server hasn't read the latest " + store.resource() + " in time");
+            }
+            LockSupport.parkNanos(POLL_NANOS);
+        }
     }
 
     private void follow() {
@@ -160,8 +185,17 @@ public final class Informer implements AutoCloseable {
             }
             if (!beginning && !events.isEmpty()) {
                 sink.caughtUp();
+                delivered = Math.max(delivered, revision(events.getLast()));
             }
         }
+    }
+
+    private static long revision(WatchEvent event) {
+        return switch (event) {
+            case WatchEvent.Change change -> change.object().revision();
+            case WatchEvent.Bookmark bookmark -> bookmark.revision();
+            case WatchEvent.Failure _ -> 0;
+        };
     }
 
     /** Starting again would meet the same object, and keep all later changes from the sink. */

@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.nodes;
 
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.lookup.Listers;
+import io.jarnetes.apiserver.server.overrides.Overrides;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.Urls;
 import io.jarnetes.net.client.RemoteServer;
@@ -20,8 +21,13 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Decides at which address a kubelet or a Pod is called, and whether at all. */
-public record NodeRoutes(Listers listers, KubeletConfig config, KubeletTls tls) {
+/**
+ * Decides at which address a kubelet or a Pod is called, and whether at all.
+ *
+ * @param overrides name the servers of a test that stand in for the Pods of webhooks
+ */
+public record NodeRoutes(
+        Listers listers, KubeletConfig config, KubeletTls tls, Overrides overrides) {
 
     /** A node with this label has a gateway to its Pods, for servers without a route to them. */
     private static final String GATEWAY_LABEL = "jarnetes.io/pod-proxy-port";

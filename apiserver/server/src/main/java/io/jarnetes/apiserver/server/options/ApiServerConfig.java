@@ -6,6 +6,7 @@ import io.jarnetes.apiserver.server.authentication.jwt.JwtSettings;
 import io.jarnetes.apiserver.server.authorization.modes.AuthorizerFile;
 import io.jarnetes.apiserver.server.health.ComponentPorts;
 import io.jarnetes.apiserver.server.nodes.KubeletConfig;
+import io.jarnetes.apiserver.server.overrides.Overrides;
 import io.jarnetes.apiserver.server.regexp.GoRegexp;
 import io.jarnetes.base.log.RotatedFile;
 import io.jarnetes.base.tls.Tls;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param audit which requests are recorded
  * @param kubelets how nodes are called
  * @param components where the other programs are, for {@code kubectl get componentstatuses}
+ * @param overrides what a test sets while the server runs
  */
 public record ApiServerConfig(
         Serving serving,
@@ -46,14 +48,15 @@ public record ApiServerConfig(
         Requests requests,
         Audit audit,
         KubeletConfig kubelets,
-        ComponentPorts components) {
+        ComponentPorts components,
+        Overrides overrides) {
 
     public ApiServerConfig {
         runtimeConfig = Map.copyOf(runtimeConfig);
     }
 
-    /** The same configuration, with other ports for the other programs. */
-    public ApiServerConfig withComponents(ComponentPorts others) {
+    /** The same configuration, with the parts that come from {@code up} instead of flags. */
+    public ApiServerConfig within(ComponentPorts others, Overrides ofTests) {
         return new ApiServerConfig(
                 serving,
                 etcd,
@@ -66,7 +69,8 @@ public record ApiServerConfig(
                 requests,
                 audit,
                 kubelets,
-                others);
+                others,
+                ofTests);
     }
 
     /**

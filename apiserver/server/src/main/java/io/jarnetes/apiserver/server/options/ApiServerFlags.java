@@ -4,6 +4,7 @@ import io.jarnetes.apiserver.server.admission.plugins.AdmissionPlugins;
 import io.jarnetes.apiserver.server.errors.Aggregate;
 import io.jarnetes.apiserver.server.health.ComponentPorts;
 import io.jarnetes.apiserver.server.http.HttpServer;
+import io.jarnetes.apiserver.server.overrides.Overrides;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.FlagUsage;
 import io.jarnetes.base.flags.Flags;
@@ -210,7 +211,8 @@ public final class ApiServerFlags {
                 requests.config(),
                 audit.config(),
                 kubelets.config(),
-                ComponentPorts.USUAL);
+                ComponentPorts.USUAL,
+                new Overrides());
     }
 
     /** The first or last port of {@code --service-node-port-range}, which may be a single port. */

@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.reviews;
 
 import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
+import io.jarnetes.apiserver.server.overrides.Overrides.Redirect;
 import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.base.metrics.RestClientMetrics;
 import io.jarnetes.base.tls.SocketTls;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** The webhooks that configurations name, each with its idle connections. */
@@ -58,14 +60,18 @@ public final class HookClients implements AutoCloseable {
      * @throws HookException when the configuration is invalid
      */
     public synchronized HookClient of(JsonNode config) throws HookException {
-        String key = config.toString();
+        Redirect redirect =
+                routes.redirectOf(
+                        Trees.text(config, "service", "namespace"),
+                        Trees.text(config, "service", "name"));
+        String key = redirect == null ? config.toString() : config + " at " + redirect.port();
         HookClient present = clients.get(key);
         if (present != null) {
             return present;
         }
         HookClient made;
         try {
-            made = config.path("service").isObject() ? service(config) : url(config);
+            made = config.path("service").isObject() ? service(config, redirect) : url(config);
         } catch (IOException | TlsException | IllegalArgumentException e) {
             throw new HookException(String.valueOf(e.getMessage()), e);
         }
@@ -80,19 +86,21 @@ public final class HookClients implements AutoCloseable {
         return made;
     }
 
-    private HookClient service(JsonNode config) throws IOException {
+    private HookClient service(JsonNode config, @Nullable Redirect redirect) throws IOException {
         JsonNode service = config.path("service");
         String namespace = Trees.text(service, "namespace");
         String name = Trees.text(service, "name");
         int port = (int) Trees.number(service, HTTPS, "port");
         String host = name + "." + namespace + ".svc";
         return client(
-                config,
+                redirect == null ? CaBundles.pem(config) : redirect.authority(),
                 host + ":" + port,
                 host,
                 port,
                 Trees.text(service, "path"),
-                routes.to(namespace, name, port));
+                redirect == null
+                        ? routes.to(namespace, name, port)
+                        : RemoteServer.to("127.0.0.1", redirect.port()));
     }
 
     private HookClient url(JsonNode config) throws IOException {
@@ -106,7 +114,7 @@ public final class HookClients implements AutoCloseable {
             throw new IOException("webhook configuration must have either service or URL");
         }
         return client(
-                config,
+                CaBundles.pem(config),
                 Urls.authority(url),
                 Urls.host(url),
                 Urls.portOrDefault(url),
@@ -115,14 +123,14 @@ public final class HookClients implements AutoCloseable {
     }
 
     private HookClient client(
-            JsonNode config,
+            @Nullable String trusted,
             String authority,
             String host,
             int port,
             String path,
             RemoteServer.Route route)
             throws IOException {
-        Credentials login = credentials.of(host, port, CaBundles.pem(config));
+        Credentials login = credentials.of(host, port, trusted);
         Supplier<SocketTls> tls = login.tls(SocketTls::new);
         return new HookClient(
                 RemoteServer.following(authority, host, route, tls::get),

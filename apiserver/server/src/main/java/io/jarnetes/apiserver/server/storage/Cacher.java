@@ -232,11 +232,14 @@ final class Cacher implements EtcdFeed.Sink {
         return watcher;
     }
 
-    /** See {@link Storage#announceChanges}; 0 if nothing has changed. */
+    /**
+     * See {@link Storage#announceChanges}. Readers of an earlier cache must list again, so the
+     * start of this one counts as a change.
+     */
     long announceChanges() {
         return lock.get(() -> {
             watchers.announce(applied);
-            return applied;
+            return Math.max(applied, early.origin());
         });
     }
 

@@ -104,6 +104,12 @@ public final class Lister {
         return cacher.unreadable(most);
     }
 
+    /** Like {@link Storage#announceChanges}, for this resource alone. */
+    public long announceChanges() {
+        cacher.view(kv.revision());
+        return cacher.announceChanges();
+    }
+
     /** The number of objects in the cache; 0 until it is loaded. */
     public int count() {
         return cacher.size();

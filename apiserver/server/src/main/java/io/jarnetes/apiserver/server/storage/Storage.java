@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 public final class Storage implements AutoCloseable {
 
+    private static final Duration COMPACTION_LIMIT = Duration.ofSeconds(30);
+
     private final EtcdKv kv;
     private final String prefix;
     private final TreeCodec codec;
@@ -155,6 +157,19 @@ public final class Storage implements AutoCloseable {
     public void loadCaches() {
         elsewhere.values().forEach(Storage::loadCaches);
         loader.begin();
+    }
+
+    /**
+     * Drops all history in etcd and in the caches. Every resourceVersion so far expires, and open
+     * watches end with that error.
+     */
+    public void compact() {
+        elsewhere.values().forEach(Storage::compact);
+        long revision = Compactor.announce(kv);
+        feed.awaitRevision(revision, COMPACTION_LIMIT);
+        kv.compact(revision);
+        compacted(revision);
+        feed.restartSinks();
     }
 
     private void compacted(long revision) {

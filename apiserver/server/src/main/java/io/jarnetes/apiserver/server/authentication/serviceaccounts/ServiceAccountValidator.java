@@ -120,7 +120,7 @@ public final class ServiceAccountValidator {
         }
     }
 
-    private static UserInfo user(
+    static UserInfo user(
             String namespace, String name, String uid, Map<String, List<String>> extra) {
         return new UserInfo(
                 UserInfo.serviceAccountName(namespace, name),

@@ -78,6 +78,11 @@ public final class Compactor implements AutoCloseable {
         }
     }
 
+    /** Tells all compactors of a compaction out of turn, and returns a new revision for it. */
+    public static long announce(EtcdKv kv) {
+        return kv.put(KEY, text(kv.revision()), 0);
+    }
+
     private static byte[] text(long revision) {
         return Long.toString(revision).getBytes(StandardCharsets.US_ASCII);
     }

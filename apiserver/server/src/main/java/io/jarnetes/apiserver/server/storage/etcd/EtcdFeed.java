@@ -13,6 +13,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -134,15 +135,27 @@ public final class EtcdFeed implements AutoCloseable {
 
     /** Restarts the sinks that couldn't decode a value, because now they may be able to. */
     public void retryUnreadable() {
-        add(() -> {
-            for (Sink sink : sinks.values()) {
-                if (sink.mayHaveUnreadable()) {
-                    sink.onReset();
-                    sink.onBegin(revision);
-                }
+        add(() -> restart(Sink::mayHaveUnreadable));
+    }
+
+    /** Restarts all sinks, and waits for that. */
+    public void restartSinks() {
+        execute(
+                        () -> {
+                            restart(_ -> true);
+                            return revision;
+                        })
+                .join();
+    }
+
+    private void restart(Predicate<Sink> which) {
+        for (Sink sink : sinks.values()) {
+            if (which.test(sink)) {
+                sink.onReset();
+                sink.onBegin(revision);
             }
-            onRenewal.run();
-        });
+        }
+        onRenewal.run();
     }
 
     /**

@@ -1,0 +1,61 @@
+package io.jarnetes.apiserver.server.overrides;
+
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The tokens and webhook addresses that a test has set. They aren't in etcd, so a reset leaves them
+ * alone, and {@code up} passes the same instance to each run of its API server. No request can
+ * change them.
+ */
+public final class Overrides {
+
+    /** Names a ServiceAccount or a Service. */
+    public record Name(String namespace, String name) {
+        @Override
+        public String toString() {
+            return namespace + "/" + name;
+        }
+    }
+
+    /**
+     * Where a Service's webhooks are called.
+     *
+     * @param port on 127.0.0.1
+     * @param authority the certificates to trust instead of a {@code caBundle}, in PEM
+     */
+    public record Redirect(int port, String authority) {}
+
+    private final Map<Name, String> tokens = new ConcurrentHashMap<>();
+    private final Map<String, Name> accounts = new ConcurrentHashMap<>();
+    private final Map<Name, Redirect> redirects = new ConcurrentHashMap<>();
+
+    /** The token of a ServiceAccount, which is made at the first call and never expires. */
+    public String token(Name account) {
+        String token = tokens.computeIfAbsent(account, _ -> UUID.randomUUID().toString());
+        accounts.put(token, account);
+        return token;
+    }
+
+    public @Nullable Name accountOf(String token) {
+        return accounts.get(token);
+    }
+
+    public void redirect(Name service, Redirect to) {
+        redirects.put(service, to);
+    }
+
+    public void endRedirect(Name service) {
+        redirects.remove(service);
+    }
+
+    public boolean hasRedirects() {
+        return !redirects.isEmpty();
+    }
+
+    public @Nullable Redirect redirectOf(String namespace, String service) {
+        return hasRedirects() ? redirects.get(new Name(namespace, service)) : null;
+    }
+}

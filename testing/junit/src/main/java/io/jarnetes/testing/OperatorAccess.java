@@ -1,0 +1,75 @@
+package io.jarnetes.testing;
+
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** The ServiceAccount clients and webhook redirects of one cluster, by {@code namespace/name}. */
+final class OperatorAccess {
+
+    private final Path dir;
+    private final Function<String, List<String>> command;
+    private final Map<String, KubernetesClient> clients = new HashMap<>();
+    private final Map<String, WebhookRedirect> redirects = new HashMap<>();
+
+    /**
+     * @param command sends a line to the control plane, and returns its result
+     */
+    OperatorAccess(Path dir, Function<String, List<String>> command) {
+        this.dir = dir;
+        this.command = command;
+    }
+
+    synchronized KubernetesClient clientFor(Config admin, String namespace, String account) {
+        String key = checked(namespace, "namespace") + "/" + checked(account, "ServiceAccount");
+        // Each call asks, because the command also checks the account and waits for new RBAC rules.
+        String token = command.apply("token " + key).get(0);
+        Config config =
+                AdminConfig.unencrypted()
+                        .withMasterUrl(admin.getMasterUrl())
+                        .withNamespace(namespace)
+                        .withOauthToken(token)
+                        .build();
+        return clients.computeIfAbsent(key, absent -> Clients.build(config));
+    }
+
+    synchronized WebhookRedirect redirect(String namespace, String service, int port) {
+        String key = checked(namespace, "namespace") + "/" + checked(service, "Service");
+        if (port < 1 || port > 65_535) {
+            throw new IllegalArgumentException(
+                    "port " + port + ": give the port of the webhooks' server, from 1 to 65535");
+        }
+        Path folder = dir.resolve(command.apply("redirect " + key + " " + port).get(0));
+        WebhookRedirect redirect = new WebhookRedirect(folder, closed -> end(key, closed));
+        redirects.put(key, redirect);
+        return redirect;
+    }
+
+    private synchronized void end(String key, WebhookRedirect redirect) {
+        if (redirects.remove(key, redirect)) {
+            List<String> unused = command.apply("end-redirect " + key);
+        }
+    }
+
+    /**
+     * Refuses what no object can be called, because a blank or line feed would change the command.
+     */
+    static String checked(String name, String kind) {
+        if (!name.matches("[a-z0-9][a-z0-9.-]*")) {
+            throw new IllegalArgumentException(
+                    "\"%s\" can't be the name of a %s: use lower-case letters, digits, dots and dashes"
+                            .formatted(name, kind));
+        }
+        return name;
+    }
+
+    synchronized void close() {
+        clients.values().forEach(Clients::close);
+        clients.clear();
+        redirects.clear();
+    }
+}
