@@ -1,8 +1,10 @@
 package io.jarnetes.apiserver.server.registry.managedfields;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -10,6 +12,13 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Removes the fields that a manager applied before, and that nobody owns any more. */
 final class Abandoned {
+
+    private static final String FAILED = "failed to prune fields: ";
+    private static final String MERGED_FAILED =
+            FAILED + "failed to convert merged object to last applied version: ";
+    private static final String PRUNED_FAILED =
+            FAILED
+                    + "failed add back dangling items: failed to convert pruned object to last applied version: ";
 
     private Abandoned() {}
 
@@ -29,22 +38,35 @@ final class Abandoned {
         owners.forEach(each ->
                 owned.computeIfAbsent(each.apiVersion(), _ -> new FieldSet())
                         .addAll(each.fields()));
+        ObjectNode whole = target.in(version, merged, MERGED_FAILED);
+        // The object must fit each owner's version even if nothing is removed.
+        Map<String, ObjectNode> versions = new HashMap<>();
+        for (String each : owned.keySet()) {
+            versions.put(
+                    each, each.equals(version) ? whole : forOwner(target, each, merged, "merged"));
+        }
         if (last.fields().minus(stillOwned).isEmpty()) {
             return merged;
         }
         Shape shape = target.shape(version);
-        ObjectNode whole = target.in(version, merged);
         FieldSet candidates = target.restrict(last.fields().withStructs(shape));
         ObjectNode rest = without(shape, whole, candidates);
         for (Map.Entry<String, FieldSet> each : owned.entrySet()) {
             Shape theirs = target.shape(each.getKey());
-            ObjectNode all =
-                    each.getKey().equals(version) ? whole : target.in(each.getKey(), merged);
-            FieldSet missing = missing(theirs, all, target.in(each.getKey(), rest));
+            ObjectNode all = Objects.requireNonNull(versions.get(each.getKey()));
+            FieldSet missing =
+                    missing(theirs, all, forOwner(target, each.getKey(), rest, "pruned"));
             rest = without(theirs, all, missing.minus(each.getValue().withStructs(theirs)));
         }
-        FieldSet abandoned = missing(shape, whole, target.in(version, rest)).and(candidates);
-        return target.in(target.version(), without(shape, whole, abandoned));
+        rest = target.in(version, rest, PRUNED_FAILED);
+        FieldSet abandoned = missing(shape, whole, rest).and(candidates);
+        return target.in(target.version(), without(shape, whole, abandoned), FAILED);
+    }
+
+    private static ObjectNode forOwner(
+            Target target, String version, ObjectNode object, String state) {
+        String step = "failed to convert " + state + " object at version " + version + ": ";
+        return target.in(version, object, FAILED + "failed add back owned items: " + step);
     }
 
     private static FieldSet missing(Shape shape, ObjectNode whole, ObjectNode part) {

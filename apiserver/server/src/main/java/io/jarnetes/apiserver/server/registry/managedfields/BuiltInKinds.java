@@ -59,7 +59,7 @@ public final class BuiltInKinds implements ManagedKinds {
             return conversion.convert(object.deepCopy(), to);
         } catch (IllegalArgumentException e) {
             // An applied value can have the right shape and still be unreadable, such as a time.
-            throw ApiException.unclassified("failed to convert new object: " + e.getMessage());
+            throw ApiException.unclassified(String.valueOf(e.getMessage()));
         }
     }
 }

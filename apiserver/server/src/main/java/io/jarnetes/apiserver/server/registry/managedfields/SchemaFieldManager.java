@@ -62,10 +62,12 @@ public final class SchemaFieldManager implements FieldManager {
             after = countingTemplates(after);
         }
         try {
+            List<ManagedEntry> current = target.current(entries, before);
             ManagedEntry.write(
-                    object, updated(target, entries, target.changes(before, after), manager, at));
+                    object, updated(target, current, target.changes(before, after), manager, at));
         } catch (ApiException e) {
-            // A conversion webhook has failed. As upstream, give up the tracking, not the write.
+            // The object can't be read in a manager's version. As upstream, give up the tracking,
+            // not the write.
             ManagedEntry.write(object, List.of());
         }
     }
@@ -76,11 +78,11 @@ public final class SchemaFieldManager implements FieldManager {
 
     private static List<ManagedEntry> updated(
             Target target,
-            List<ManagedEntry> present,
+            List<ManagedEntry> entries,
             Function<String, Comparison> changes,
             String manager,
             String at) {
-        List<ManagedEntry> entries = target.current(present);
+
         entries.replaceAll(each -> each.after(changes.apply(each.apiVersion())));
         FieldSet taken = changes.apply(target.version()).written();
         if (!taken.isEmpty()) {

@@ -43,7 +43,8 @@ public final class ServerSideApply {
      * @param subresource empty for the object itself
      * @param force whether fields of other managers are taken over
      * @param now RFC 3339
-     * @throws ApiException 409 with the conflicts; 500 if an object doesn't fit its type
+     * @throws ApiException 409 with the conflicts; 500 if an object doesn't fit its type, in the
+     *     request's version or in a manager's
      */
     public ObjectNode apply(
             ObjectNode live,
@@ -56,13 +57,14 @@ public final class ServerSideApply {
         Target target = new Target(kinds, GroupVersionKind.of(config), subresource);
         Shape shape = target.shape();
         ObjectNode before = ManagedEntry.without(live);
-        List<ManagedEntry> entries = entries(target, live, blank, now);
+        List<ManagedEntry> stored = entries(target, live, blank, now);
         refuse(
                 "failed to create typed patch object (%s)",
                 config, TypedConfig.errors(shape, config));
         refuse(
                 "failed to create typed live object (%s)",
                 live, TypedConfig.errorsInObject(shape, before));
+        List<ManagedEntry> entries = target.current(stored, before);
         FieldSet set = target.restrict(AppliedSet.of(shape, config));
         ManagedEntry mine =
                 new ManagedEntry(
@@ -119,7 +121,7 @@ public final class ServerSideApply {
                             target.subresource(),
                             all));
         }
-        return target.current(entries);
+        return entries;
     }
 
     private static void refuse(String sentence, ObjectNode object, String errors) {

@@ -2,12 +2,15 @@ package io.jarnetes.apiserver.server.registry.managedfields;
 
 import io.jarnetes.apiserver.schema.GroupVersion;
 import io.jarnetes.apiserver.schema.GroupVersionKind;
+import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -36,38 +39,67 @@ record Target(ManagedKinds kinds, GroupVersionKind kind, String subresource) {
         return Objects.requireNonNullElse(kinds.shape(kindIn(version)), Untyped.SEPARABLE);
     }
 
-    /** The object itself if it has that version, otherwise a converted copy. */
-    ObjectNode in(String version, ObjectNode object) {
-        return Trees.text(object, "apiVersion").equals(version)
-                ? object
-                : kinds.convert(object, kindIn(version));
+    /**
+     * The object itself if it has that version, otherwise a converted copy. Conversion doesn't
+     * prune here, so a field that the version's schema lacks is an error, as it is upstream.
+     *
+     * @param failure the beginning of the message if the object can't be read in that version
+     */
+    ObjectNode in(String version, ObjectNode object, String failure) {
+        if (Trees.text(object, "apiVersion").equals(version)) {
+            return object;
+        }
+        ObjectNode converted;
+        try {
+            converted = kinds.convert(object, kindIn(version));
+        } catch (ApiException e) {
+            throw ApiException.unclassified(failure + e.getMessage());
+        }
+        String errors = isBuiltIn() ? "" : TypedConfig.errors(shape(version), converted);
+        if (!errors.isEmpty()) {
+            throw ApiException.unclassified(failure + errors);
+        }
+        return converted;
     }
 
-    /** The entries whose versions still exist, adapted to the present schemas. */
-    List<ManagedEntry> current(List<ManagedEntry> entries) {
-        List<ManagedEntry> current = new ArrayList<>();
-        for (ManagedEntry each : entries) {
-            if (exists(each.apiVersion())) {
-                Shape shape = shape(each.apiVersion());
-                if (!(shape instanceof BuiltInShape)) {
-                    each.fields().collapseAtomic(shape);
-                }
-                current.add(each);
+    private boolean isBuiltIn() {
+        return shape() instanceof BuiltInShape;
+    }
+
+    /**
+     * The entries, adapted to the present schemas. A built-in kind loses those of versions that no
+     * longer exist.
+     *
+     * @throws ApiException if a custom resource can't be read in the version of each entry
+     */
+    List<ManagedEntry> current(List<ManagedEntry> entries, ObjectNode live) {
+        List<ManagedEntry> current = new ArrayList<>(entries);
+        if (isBuiltIn()) {
+            current.removeIf(each -> !(shape(each.apiVersion()) instanceof BuiltInShape));
+            return current;
+        }
+        Set<String> checked = new HashSet<>();
+        for (ManagedEntry each : current) {
+            String version = each.apiVersion();
+            if (!version.equals(version()) && checked.add(version)) {
+                checkReadable(version, live);
             }
+            each.fields().collapseAtomic(shape(version));
         }
         return current;
     }
 
     /**
      * Clients can send any version in an entry. One of another group must not count, or that
-     * group's webhook would get this object. Only the built-in Events are in two groups.
+     * group's webhook would get this object.
      */
-    private boolean exists(String version) {
+    private void checkReadable(String version, ObjectNode live) {
         GroupVersionKind other = kindIn(version);
-        Shape shape = kinds.shape(other);
-        return shape != null
-                && (other.group().equals(kind.group())
-                        || (shape instanceof BuiltInShape && shape() instanceof BuiltInShape));
+        if (!other.group().equals(kind.group()) || kinds.shape(other) == null) {
+            throw ApiException.unclassified(
+                    "request to convert CR to an invalid group/version: " + version);
+        }
+        in(version, live, "");
     }
 
     /** Removes from the set the fields that this request can't change. */
@@ -88,8 +120,8 @@ record Target(ManagedKinds kinds, GroupVersionKind kind, String subresource) {
                             Comparison changes =
                                     Comparison.of(
                                             shape(version),
-                                            in(version, before),
-                                            in(version, after));
+                                            in(version, before, "failed to convert old object: "),
+                                            in(version, after, "failed to convert new object: "));
                             restrict(changes.written());
                             restrict(changes.removed());
                             return changes;
