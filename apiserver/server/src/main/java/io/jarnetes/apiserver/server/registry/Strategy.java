@@ -48,6 +48,11 @@ public interface Strategy {
         return List.of();
     }
 
+    /** Warnings about a valid update of {@code status}. */
+    default List<String> statusWarnings(ObjectNode object) {
+        return List.of();
+    }
+
     /** Warnings about a delete without a propagation policy. */
     default List<String> warningsOnDelete(DeleteOptions options) {
         return List.of();

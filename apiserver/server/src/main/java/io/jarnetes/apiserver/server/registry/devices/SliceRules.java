@@ -8,9 +8,11 @@ import static io.jarnetes.apiserver.server.registry.devices.DeviceParts.set;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.NodeSelectorRules;
 import io.jarnetes.apiserver.server.registry.volumes.VolumeDrivers;
+import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -151,5 +153,14 @@ public final class SliceRules {
                         }
                     }
                 });
+    }
+
+    public static List<String> warnings(JsonNode slice) {
+        String driver = Trees.text(slice, "spec", "driver");
+        return driver.equals(driver.toLowerCase(Locale.ROOT))
+                ? List.of()
+                : List.of(
+                        "spec.driver: driver names should be lowercase; \"%s\" contains uppercase characters"
+                                .formatted(driver));
     }
 }

@@ -99,5 +99,8 @@ public final class StatusStore implements Store {
         restriction.apply(context, object, old);
         DisabledFields.drop(resource(), object, old);
         store.preparation().finishUpdate(context, object, old, rules);
+        if (subresource.equals("status")) {
+            store.strategy().statusWarnings(object).forEach(context.warnings());
+        }
     }
 }

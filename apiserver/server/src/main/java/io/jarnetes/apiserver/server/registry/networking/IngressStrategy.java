@@ -38,11 +38,18 @@ public final class IngressStrategy implements Strategy {
 
     @Override
     public List<String> warnings(ObjectNode ingress, @Nullable ObjectNode old) {
-        return old == null && Meta.annotations(ingress).containsKey(CLASS)
+        return old == null
+                        && Meta.annotations(ingress).containsKey(CLASS)
+                        && !ingress.path("spec").hasNonNull("ingressClassName")
                 ? List.of(
                         "annotation \"kubernetes.io/ingress.class\" is deprecated, please use"
                                 + " 'spec.ingressClassName' instead")
                 : List.of();
+    }
+
+    @Override
+    public List<String> statusWarnings(ObjectNode ingress) {
+        return LoadBalancerStatus.warnings(ingress);
     }
 
     @Override

@@ -3,9 +3,11 @@ package io.jarnetes.apiserver.server.registry.pods;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.validation.AddressWarnings;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -111,6 +113,14 @@ public final class PodStrategy implements Strategy {
     public List<String> warnings(ObjectNode pod, @Nullable ObjectNode old) {
         // After the creation, hardly anything that they are about can be changed.
         return old == null ? PodWarnings.of(pod, "") : List.of();
+    }
+
+    @Override
+    public List<String> statusWarnings(ObjectNode pod) {
+        List<String> warnings = new ArrayList<>();
+        AddressWarnings.ips(Trees.at(pod, "status", "podIPs"), "ip", "status.podIPs", warnings);
+        AddressWarnings.ips(Trees.at(pod, "status", "hostIPs"), "ip", "status.hostIPs", warnings);
+        return warnings;
     }
 
     @Override

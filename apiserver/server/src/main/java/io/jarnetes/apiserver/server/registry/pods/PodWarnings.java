@@ -4,6 +4,9 @@ import io.jarnetes.apiserver.server.registry.validation.AddressWarnings;
 import io.jarnetes.apiserver.server.registry.validation.FractionalBytes;
 import io.jarnetes.apiserver.server.registry.validation.NodeLabels;
 import io.jarnetes.apiserver.server.registry.validation.NodeSelectorRules;
+import io.jarnetes.apiserver.server.registry.volumes.VolumeClaims;
+import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.syntax.NameRules;
 import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -15,7 +18,7 @@ import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 
 /** Warnings about pods and pod templates that are valid, but look like mistakes. */
-public final class PodWarnings {
+final class PodWarnings {
 
     /** Each pair of ports or paths can conflict, so a large pod could have billions of warnings. */
     static final int MAX_CONFLICTS = 100;
@@ -65,20 +68,34 @@ public final class PodWarnings {
      * @param pod a pod or a template, with metadata and spec
      * @param path the path of the template, with a dot at its end; empty for a pod
      */
-    public static List<String> of(JsonNode pod, String path) {
+    static List<String> of(JsonNode pod, String path) {
         PodWarnings warnings = new PodWarnings(pod, path);
+        if (path.isEmpty()) {
+            name(Trees.name(pod), "the Pod's hostname", warnings.warnings);
+        }
         warnings.places();
         warnings.annotations();
         warnings.volumes();
         warnings.warnings.addAll(PathWarnings.of(pod.path("spec").path("volumes")));
         warnings.doubled();
         warnings.overhead();
+        warnings.seccomp();
         warnings.containers();
         warnings.warnings.addAll(new PortWarnings().of(pod.path("spec"), path + "spec"));
         warnings.grace();
         warnings.affinity();
         warnings.addresses();
         return warnings.warnings;
+    }
+
+    /** Warns of an object's name that can't be a host name. */
+    static void name(String name, String use, List<String> warnings) {
+        List<String> complaints = NameRules.dns1123Label(name);
+        if (!complaints.isEmpty()) {
+            warnings.add(
+                    "metadata.name: this is used in %s, which can result in surprising behavior; a DNS label is recommended: [%s]"
+                            .formatted(use, String.join(" ", complaints)));
+        }
     }
 
     private static Map<String, String> ordered(String... pairs) {
@@ -152,8 +169,7 @@ public final class PodWarnings {
                 }
             });
             JsonNode claim = volume.path("ephemeral").path("volumeClaimTemplate").path("spec");
-            fraction(claim, "requests", "storage", at + "ephemeral.volumeClaimTemplate.spec");
-            fraction(claim, "limits", "storage", at + "ephemeral.volumeClaimTemplate.spec");
+            VolumeClaims.specWarnings(claim, at + "ephemeral.volumeClaimTemplate.spec", warnings);
         }
     }
 
@@ -168,6 +184,9 @@ public final class PodWarnings {
             }
             i++;
         }
+    }
+
+    private void seccomp() {
         String seccomp = PodAnnotations.POD_SECCOMP;
         if (!spec.path("securityContext").hasNonNull("seccompProfile")
                 && metadata.path("annotations").has(seccomp)) {

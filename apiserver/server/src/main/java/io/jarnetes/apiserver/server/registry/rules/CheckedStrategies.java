@@ -6,6 +6,7 @@ import io.jarnetes.apiserver.server.registry.devices.ClaimRules;
 import io.jarnetes.apiserver.server.registry.devices.ClaimStatusRules;
 import io.jarnetes.apiserver.server.registry.devices.SliceRules;
 import io.jarnetes.apiserver.server.registry.pods.PodRules;
+import io.jarnetes.apiserver.server.registry.pods.WorkloadWarnings;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.volumes.PersistentVolumes;
 import io.jarnetes.apiserver.server.registry.volumes.VolumeClaims;
@@ -74,18 +75,23 @@ public final class CheckedStrategies {
         put(
                 "csidrivers" + group,
                 CheckedStrategy.of(StorageKinds::driver, StorageKinds::driverUpdate)
-                        .warning(StorageKinds::driverWarnings));
+                        .warningOfChange(StorageKinds::driverWarnings));
         put(
                 "csistoragecapacities" + group,
-                CheckedStrategy.of(StorageKinds::capacity, StorageKinds::capacityUpdate));
+                CheckedStrategy.of(StorageKinds::capacity, StorageKinds::capacityUpdate)
+                        .warning(StorageKinds::capacityWarnings));
     }
 
     private void work(PodRules pods) {
         put(
                 "replicationcontrollers",
                 CheckedStrategy.always(object -> WorkKinds.replicationController(object, pods))
-                        .status(WorkKinds::replicaStatus));
-        put("podtemplates", CheckedStrategy.always(object -> WorkKinds.podTemplate(object, pods)));
+                        .status(WorkKinds::replicaStatus)
+                        .warningOfChange(WorkloadWarnings::replicationController));
+        put(
+                "podtemplates",
+                CheckedStrategy.always(object -> WorkKinds.podTemplate(object, pods))
+                        .warningOfChange(WorkloadWarnings::podTemplate));
         put(
                 "controllerrevisions.apps",
                 CheckedStrategy.of(WorkKinds::revision, WorkKinds::revisionUpdate));
@@ -126,10 +132,12 @@ public final class CheckedStrategies {
         put(
                 "endpointslices.discovery.k8s.io",
                 CheckedStrategy.of(EndpointKinds::slice, EndpointKinds::sliceUpdate)
-                        .warning(EndpointKinds::sliceWarnings));
+                        .warningOfChange(EndpointKinds::sliceWarnings));
         put(
                 "resourcequotas",
-                CheckedStrategy.of(Quotas::validate, Quotas::update).status(Quotas::status));
+                CheckedStrategy.of(Quotas::validate, Quotas::update)
+                        .status(Quotas::status)
+                        .warningOfChange(Quotas::warnings));
     }
 
     /** The kinds that configure admission and flow control. */
@@ -137,22 +145,27 @@ public final class CheckedStrategies {
         for (String kind : List.of("validating", "mutating")) {
             put(
                     kind + "webhookconfigurations.admissionregistration.k8s.io",
-                    CheckedStrategy.of(WebhookRules::validate, WebhookRules::update));
+                    CheckedStrategy.of(WebhookRules::validate, WebhookRules::update)
+                            .warning(SmallKinds::admissionWarnings));
         }
         String admission = ".admissionregistration.k8s.io";
         put(
                 "validatingadmissionpolicies" + admission,
                 CheckedStrategy.of(PolicyRules::validating, PolicyRules::validatingUpdate)
-                        .status(SmallKinds::policyStatus));
+                        .status(SmallKinds::policyStatus)
+                        .warning(SmallKinds::admissionWarnings));
         put(
                 "mutatingadmissionpolicies" + admission,
-                CheckedStrategy.of(PolicyRules::mutating, PolicyRules::mutatingUpdate));
+                CheckedStrategy.of(PolicyRules::mutating, PolicyRules::mutatingUpdate)
+                        .warning(SmallKinds::admissionWarnings));
         put(
                 "validatingadmissionpolicybindings" + admission,
-                CheckedStrategy.always(PolicyRules::validatingBinding));
+                CheckedStrategy.always(PolicyRules::validatingBinding)
+                        .warning(SmallKinds::admissionWarnings));
         put(
                 "mutatingadmissionpolicybindings" + admission,
-                CheckedStrategy.always(PolicyRules::mutatingBinding));
+                CheckedStrategy.always(PolicyRules::mutatingBinding)
+                        .warning(SmallKinds::admissionWarnings));
         put(
                 "flowschemas.flowcontrol.apiserver.k8s.io",
                 CheckedStrategy.always(FlowRules::schema)
@@ -188,7 +201,8 @@ public final class CheckedStrategies {
                 CheckedStrategy.of(ClaimRules::template, ClaimRules::templateUpdate));
         put(
                 "resourceslices" + group,
-                CheckedStrategy.of(SliceRules::slice, SliceRules::sliceUpdate));
+                CheckedStrategy.of(SliceRules::slice, SliceRules::sliceUpdate)
+                        .warning(SliceRules::warnings));
     }
 
     private void put(String resource, Strategy strategy) {

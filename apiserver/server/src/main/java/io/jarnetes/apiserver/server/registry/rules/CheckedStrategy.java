@@ -26,10 +26,16 @@ record CheckedStrategy(
         Consumer<Field> create,
         BiConsumer<Field, JsonNode> update,
         BiConsumer<Field, JsonNode> statusUpdate,
-        Function<JsonNode, List<String>> warnings,
+        WarningRules warnings,
         Consumer<ObjectNode> settle,
         Function<String, @Nullable String> kept)
         implements Strategy {
+
+    /** See {@link Strategy#warnings}. */
+    @FunctionalInterface
+    interface WarningRules {
+        List<String> of(ObjectNode object, @Nullable ObjectNode old);
+    }
 
     /** A strategy that applies the same rules to new and changed objects. */
     static CheckedStrategy always(Consumer<Field> rules) {
@@ -41,7 +47,7 @@ record CheckedStrategy(
                 create,
                 update,
                 (object, old) -> {},
-                object -> List.of(),
+                (object, old) -> List.of(),
                 object -> {},
                 name -> null);
     }
@@ -51,6 +57,11 @@ record CheckedStrategy(
     }
 
     CheckedStrategy warning(Function<JsonNode, List<String>> about) {
+        return warningOfChange((object, old) -> about.apply(object));
+    }
+
+    /** For warnings that differ between new and changed objects. */
+    CheckedStrategy warningOfChange(WarningRules about) {
         return new CheckedStrategy(create, update, statusUpdate, about, settle, kept);
     }
 
@@ -94,6 +105,6 @@ record CheckedStrategy(
 
     @Override
     public List<String> warnings(ObjectNode object, @Nullable ObjectNode old) {
-        return warnings.apply(object);
+        return warnings.of(object, old);
     }
 }

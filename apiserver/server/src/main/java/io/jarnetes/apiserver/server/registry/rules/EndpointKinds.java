@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -82,9 +83,11 @@ final class EndpointKinds {
         endpoints.items().forEach(endpoint -> endpoint(endpoint, type.text()));
     }
 
-    static List<String> sliceWarnings(JsonNode slice) {
+    static List<String> sliceWarnings(JsonNode slice, @Nullable JsonNode old) {
         if (slice.path("addressType").asString("").equals("FQDN")) {
-            return List.of("spec.addressType: FQDN endpoints are deprecated");
+            return old == null
+                    ? List.of("spec.addressType: FQDN endpoints are deprecated")
+                    : List.of();
         }
         List<String> warnings = new ArrayList<>();
         if (!madeBy(slice, "endpointslice.kubernetes.io/managed-by", SLICE_CONTROLLERS)) {

@@ -4,11 +4,14 @@ import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.registry.pods.PodParts;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.InternalForm;
+import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.Trees;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** ResourceQuotas. */
@@ -195,5 +198,28 @@ final class Quotas {
             }
             default -> operator.invalid("not a valid selector operator");
         }
+    }
+
+    /** Warns of a new quota that allows more requests than limits. */
+    static List<String> warnings(JsonNode quota, @Nullable JsonNode old) {
+        if (old != null) {
+            return List.of();
+        }
+        List<String> warnings = new ArrayList<>();
+        JsonNode hard = Trees.at(quota, "spec", "hard");
+        for (String resource : List.of("cpu", "memory", "ephemeral-storage")) {
+            boolean bare =
+                    !hard.has("requests." + resource) && !resource.equals("ephemeral-storage");
+            String requests = bare ? resource : "requests." + resource;
+            String limits = "limits." + resource;
+            Quantity requested = Quantity.at(hard, requests);
+            Quantity limit = Quantity.at(hard, limits);
+            if (hard.has(limits) && requested.compareTo(limit) > 0) {
+                warnings.add(
+                        "ResourceQuota %s (%s) should be less than %s (%s)"
+                                .formatted(requests, requested, limits, limit));
+            }
+        }
+        return warnings;
     }
 }

@@ -210,4 +210,12 @@ final class SmallKinds {
         }
         ConditionRules.validate(status.at("conditions"));
     }
+
+    /** For webhook configurations, admission policies and their bindings. */
+    static List<String> admissionWarnings(JsonNode object) {
+        return Trees.name(object).endsWith(".static.k8s.io")
+                ? List.of(
+                        "metadata.name: names ending with \".static.k8s.io\" are reserved for static manifest-based configurations and cannot be managed via the API")
+                : List.of();
+    }
 }

@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.registry.rules;
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.NodeLabels;
+import io.jarnetes.apiserver.server.registry.validation.NodeSelectorRules;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
 import io.jarnetes.apiserver.server.registry.volumes.PersistentVolumes;
 import io.jarnetes.apiserver.server.registry.volumes.VolumeDrivers;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -263,9 +265,11 @@ final class StorageKinds {
         spec.at("volumeLifecycleModes").unchanged(old.path("spec").path("volumeLifecycleModes"));
     }
 
-    static List<String> driverWarnings(JsonNode object) {
+    static List<String> driverWarnings(JsonNode object, @Nullable JsonNode old) {
         JsonNode spec = object.path("spec");
         return spec.path("tokenRequests").isEmpty()
+                        || Trees.same(
+                                spec.path("tokenRequests"), Trees.at(old, "spec", "tokenRequests"))
                         || spec.hasNonNull("serviceAccountTokenInSecrets")
                 ? List.of()
                 : List.of(
@@ -310,6 +314,19 @@ final class StorageKinds {
                 if (!message.isEmpty()) {
                     warnings.add(at + ": " + message);
                 }
+            }
+        }
+        return warnings;
+    }
+
+    static List<String> capacityWarnings(JsonNode object) {
+        List<String> warnings = new ArrayList<>();
+        JsonNode selector = object.path("nodeTopology");
+        NodeSelectorRules.warn(selector, "nodeTopology", false, warnings);
+        for (String label : selector.path("matchLabels").propertyNames()) {
+            String message = NodeLabels.deprecation(label);
+            if (!message.isEmpty()) {
+                warnings.add("nodeTopology.matchLabels." + label + ": " + message);
             }
         }
         return warnings;

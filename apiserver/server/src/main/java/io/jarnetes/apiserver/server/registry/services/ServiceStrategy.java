@@ -6,6 +6,7 @@ import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Reservation;
 import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.validation.LoadBalancerStatus;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.GoQuote;
@@ -68,6 +69,11 @@ public final class ServiceStrategy implements Strategy {
     @Override
     public List<String> warnings(ObjectNode service, @Nullable ObjectNode old) {
         return ServiceExtras.warnings(service);
+    }
+
+    @Override
+    public List<String> statusWarnings(ObjectNode service) {
+        return LoadBalancerStatus.warnings(service);
     }
 
     @Override

@@ -1,8 +1,10 @@
 package io.jarnetes.apiserver.server.registry.validation;
 
 import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.IpAddress;
 import io.jarnetes.kubemodel.syntax.NameRules;
+import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
@@ -50,5 +52,15 @@ public final class LoadBalancerStatus {
         } else if (!MODES.contains(mode)) {
             errors.notSupported(path, mode, MODES);
         }
+    }
+
+    public static List<String> warnings(JsonNode object) {
+        List<String> warnings = new ArrayList<>();
+        int i = 0;
+        for (JsonNode point : Trees.at(object, "status", "loadBalancer", "ingress")) {
+            String at = "status.loadBalancer.ingress[" + i++ + "]";
+            warnings.addAll(AddressWarnings.ip(at, Trees.text(point, "ip")));
+        }
+        return warnings;
     }
 }

@@ -256,6 +256,12 @@ public final class PersistentVolumes {
     public static List<String> volumeWarnings(JsonNode volume) {
         List<String> warnings = new ArrayList<>();
         VolumeParts.deprecatedClass(volume, warnings);
+        if (Trees.present(volume, "metadata", "annotations", MOUNT_OPTIONS)) {
+            warnings.add(
+                    "metadata.annotations["
+                            + MOUNT_OPTIONS
+                            + "]: deprecated since v1.31; use \"mountOptions\" attribute instead");
+        }
         if (volume.at("/spec/persistentVolumeReclaimPolicy").asString("").equals("Recycle")) {
             warnings.add(
                     "spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated."
@@ -270,7 +276,7 @@ public final class PersistentVolumes {
                     warnings);
         }
         for (Map.Entry<String, String> gone : GONE) {
-            if (volume.path("spec").hasNonNull(gone.getKey())) {
+            if (volume.path("spec").hasNonNull(gone.getKey().replace("storageOS", "storageos"))) {
                 warnings.add("spec." + gone.getKey() + ": deprecated in " + gone.getValue());
             }
         }

@@ -221,14 +221,15 @@ public final class VolumeClaims {
     public static List<String> claimWarnings(JsonNode claim) {
         List<String> warnings = new ArrayList<>();
         VolumeParts.deprecatedClass(claim, warnings);
-        FractionalBytes.warn(
-                claim.at("/spec/resources/requests/storage"),
-                "spec.resources.requests[storage]",
-                warnings);
-        FractionalBytes.warn(
-                claim.at("/spec/resources/limits/storage"),
-                "spec.resources.limits[storage]",
-                warnings);
+        specWarnings(claim.path("spec"), "spec", warnings);
         return warnings;
+    }
+
+    /** Adds the warnings for the spec of a claim, or of a template for claims. */
+    public static void specWarnings(JsonNode spec, String at, List<String> warnings) {
+        for (String list : List.of("requests", "limits")) {
+            JsonNode amount = Trees.at(spec, "resources", list, "storage");
+            FractionalBytes.warn(amount, at + ".resources." + list + "[storage]", warnings);
+        }
     }
 }

@@ -3,7 +3,7 @@ package io.jarnetes.apiserver.server.registry.workloads;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.pods.PodRules;
-import io.jarnetes.apiserver.server.registry.pods.PodWarnings;
+import io.jarnetes.apiserver.server.registry.pods.WorkloadWarnings;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.CronSchedule;
 import java.time.ZoneId;
@@ -55,9 +55,7 @@ public final class CronJobStrategy implements Strategy {
 
     @Override
     public List<String> warnings(ObjectNode cronJob, @Nullable ObjectNode old) {
-        return PodWarnings.of(
-                cronJob.path("spec").path("jobTemplate").path("spec").path("template"),
-                "spec.jobTemplate.spec.template.");
+        return WorkloadWarnings.cronJob(cronJob, old);
     }
 
     private static void schedule(JsonNode spec, FieldErrors errors) {

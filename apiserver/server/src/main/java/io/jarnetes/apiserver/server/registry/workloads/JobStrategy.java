@@ -5,7 +5,7 @@ import io.jarnetes.apiserver.server.registry.DeleteOptions;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.pods.PodRules;
-import io.jarnetes.apiserver.server.registry.pods.PodWarnings;
+import io.jarnetes.apiserver.server.registry.pods.WorkloadWarnings;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.InternalForm;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
@@ -13,7 +13,6 @@ import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.LabelSelector;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -138,17 +137,7 @@ public final class JobStrategy implements Strategy {
 
     @Override
     public List<String> warnings(ObjectNode job, @Nullable ObjectNode old) {
-        List<String> warnings = new ArrayList<>();
-        List<String> complaints = NameRules.dns1123Label(Meta.name(job));
-        if (old == null && !complaints.isEmpty()) {
-            warnings.add(
-                    "metadata.name: this is used in Pod names and hostnames, which can result in"
-                            + " surprising behavior; a DNS label is recommended: ["
-                            + String.join(" ", complaints)
-                            + "]");
-        }
-        warnings.addAll(PodWarnings.of(job.path("spec").path("template"), "spec.template."));
-        return warnings;
+        return WorkloadWarnings.job(job, old);
     }
 
     @Override

@@ -4,7 +4,7 @@ import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.pods.PodRules;
-import io.jarnetes.apiserver.server.registry.pods.PodWarnings;
+import io.jarnetes.apiserver.server.registry.pods.WorkloadWarnings;
 import io.jarnetes.apiserver.server.registry.rules.CheckedStrategies;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
@@ -201,7 +201,11 @@ public final class WorkloadStrategy implements Strategy {
 
     @Override
     public List<String> warnings(ObjectNode object, @Nullable ObjectNode old) {
-        return PodWarnings.of(object.path("spec").path("template"), "spec.template.");
+        return switch (kind) {
+            case DEPLOYMENT, REPLICA_SET -> WorkloadWarnings.replicas(object, old);
+            case STATEFUL_SET -> WorkloadWarnings.statefulSet(object, old);
+            case DAEMON_SET -> WorkloadWarnings.daemonSet(object, old);
+        };
     }
 
     private void selector(JsonNode spec, FieldErrors errors) {
