@@ -88,6 +88,8 @@ final class ContainerLifecycle {
         boolean replaced = report.running() && stopsForChange(resizes);
         if (report.running()) {
             runOn();
+        } else if (resizes && report.hasRun() && !done()) {
+            report.resources();
         }
         // Only a back-off or a run that takes time ends this loop.
         while ((replaced || !report.running() && !done() && !restartsAll()) && start()) {
@@ -129,7 +131,7 @@ final class ContainerLifecycle {
 
     /** Whether the container has just been stopped, to start again whatever its restart policy. */
     private boolean stopsForChange(boolean resizes) {
-        boolean resized = resizes && container.role() == Role.MAIN;
+
         boolean newImage =
                 context.checks()
                         && container.role() != Role.INIT
@@ -140,7 +142,7 @@ final class ContainerLifecycle {
                         : container.role() == Role.SIDECAR
                                 ? "Init container %s definition changed"
                                 : "Container %s definition changed, will be restarted";
-        if (newImage || resized && PodResize.needsRestart(container)) {
+        if (newImage || resizes && PodResize.needsRestart(container)) {
             announceStop(why.formatted(container.name()));
             long grace = container.pod().number(30, "spec", "terminationGracePeriodSeconds");
             Duration elapsed = memory.since("change " + report.id(), Duration.ZERO);
@@ -151,7 +153,7 @@ final class ContainerLifecycle {
             }
             exit(runTime.stoppedCode());
         }
-        if (resized) {
+        if (resizes) {
             report.resources();
         }
         return !report.running();

@@ -143,15 +143,13 @@ final class ContainerReport {
 
     /** Reports that the container has all the resources in its spec. */
     void resources() {
-        set("resources", container.spec().resources());
-        set("allocatedResources", container.spec().requests());
-    }
-
-    private void set(String field, JsonNode value) {
-        if (value.isEmpty()) {
-            tree.remove(field);
+        // Even if they are empty: the API server takes this field as support for resizing.
+        tree.set("resources", PodResize.present(container.spec().resources()).deepCopy());
+        JsonNode requests = container.spec().requests();
+        if (requests.isEmpty()) {
+            tree.remove("allocatedResources");
         } else {
-            tree.set(field, value.deepCopy());
+            tree.set("allocatedResources", requests.deepCopy());
         }
     }
 }

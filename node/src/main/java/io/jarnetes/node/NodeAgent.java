@@ -242,7 +242,7 @@ final class NodeAgent implements AutoCloseable {
                         address(pod),
                         checks,
                         (resource, name) -> find(resource, pod.namespace(), name),
-                        pod.running() && PodResize.isWanted(pod) ? refusal(pod) : null);
+                        PodResize.isWanted(pod) ? refusal(pod) : null);
         PodLifecycle.Step step = PodLifecycle.step(pod, host, memory, clock.instant());
         try {
             ObjectNode status = step.status();

@@ -19,11 +19,12 @@ final class NodeObject {
     /** The key of the label and the taint. They are for users; the API server trusts neither. */
     static final String SIMULATED = "jarnetes.io/simulated";
 
-    /** The API server refuses these kinds of resizing for nodes that don't declare them. */
+    /** The API server and upstream's scheduler allow these only on nodes that declare them. */
     private static final List<String> FEATURES =
             List.of(
                     "InPlacePodLevelResourcesVerticalScaling",
-                    "InPlacePodVerticalScalingInitContainers");
+                    "InPlacePodVerticalScalingInitContainers",
+                    "RestartAllContainersOnContainerExits");
 
     private NodeObject() {}
 

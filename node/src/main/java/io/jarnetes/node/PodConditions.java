@@ -95,7 +95,9 @@ final class PodConditions {
             Condition before = new Condition(conditions.path(i));
             if (before.type().equals(type)) {
                 if (before.isTrue() == value) {
-                    condition.put("lastTransitionTime", before.lastTransitionTime());
+                    // Another writer may have left the time out, and an empty one is invalid.
+                    Trees.putUnlessEmpty(
+                            condition, "lastTransitionTime", before.lastTransitionTime());
                 }
                 conditions.set(i, condition);
                 return;

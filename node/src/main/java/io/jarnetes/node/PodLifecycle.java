@@ -144,7 +144,10 @@ final class PodLifecycle {
         if (!sandbox) {
             return "Pending";
         }
-        boolean resizes = pod.running() && host.refusal() == null;
+        boolean resizes = host.refusal() == null;
+        if (resizes) {
+            PodResize.grant(pod, status);
+        }
         boolean mainRuns = with(Role.MAIN).anyMatch(each -> !each.report().waiting());
         boolean blocked = false;
         for (ContainerLifecycle each : containers) {
@@ -286,7 +289,7 @@ final class PodLifecycle {
             status.withArrayProperty(each.container().role().statusField())
                     .add(each.report().tree());
         }
-        reportResize(phase.equals("Running"));
+        reportResize(phase.equals("Running") || phase.equals("Pending"));
         conditions.all(
                 phase,
                 sandbox,
@@ -301,16 +304,15 @@ final class PodLifecycle {
         status.set(field + "s", Trees.array().add(Json.of("ip", address)));
     }
 
-    private void reportResize(boolean running) {
-        String refusal = running ? host.refusal() : null;
+    private void reportResize(boolean active) {
+        String refusal = active ? host.refusal() : null;
         if (refusal == null) {
             conditions.remove(RESIZE_PENDING);
         } else {
             conditions.set(RESIZE_PENDING, true, "Deferred", refusal);
             memory.waits(Duration.ZERO, RESIZE_AGAIN);
         }
-        if (running
-                && pod.running()
+        if (active
                 && PodResize.isWanted(pod)
                 && events.isNews(null, "resize " + pod.generation() + " " + refusal)) {
             events.resized(pod, refusal);

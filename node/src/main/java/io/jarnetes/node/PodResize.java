@@ -1,10 +1,10 @@
 package io.jarnetes.node;
 
 import io.jarnetes.kubemodel.Json;
+import io.jarnetes.kubemodel.PodResources;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.parts.Container;
-import io.jarnetes.kubemodel.parts.ContainerStatus;
 import io.jarnetes.kubemodel.parts.ResizePolicy;
 import io.jarnetes.kubemodel.simulated.PodContainer;
 import java.util.List;
@@ -17,28 +17,33 @@ final class PodResize {
 
     private PodResize() {}
 
-    /** Whether a container's actual resources differ from its spec. */
+    /**
+     * Whether the actual resources of the pod, or of one of its containers, differ from the spec.
+     */
     static boolean isWanted(Pod pod) {
-        for (ContainerStatus status : pod.containerStatuses()) {
-            Container container = container(pod, status);
-            if (!Trees.same(present(container.resources()), present(status.resources()))) {
-                return true;
-            }
-        }
-        return false;
+        return differs(pod.resources(), pod.status())
+                || PodContainer.all(pod).stream()
+                        .anyMatch(each ->
+                                !Trees.present(each.status(), "state", "terminated")
+                                        && differs(each.spec().resources(), each.status()));
     }
 
-    /** The container that a status belongs to; one without fields if it is gone. */
-    private static Container container(Pod pod, ContainerStatus status) {
-        for (Container container : pod.containers()) {
-            if (container.name().equals(status.name())) {
-                return container;
-            }
-        }
-        return new Container(Trees.object());
+    private static boolean differs(JsonNode wanted, JsonNode status) {
+        return status.hasNonNull("resources")
+                && !Trees.same(present(wanted), status.path("resources"));
     }
 
-    private static JsonNode present(JsonNode resources) {
+    /** Reports that the pod has the resources that it asks for as a whole, if it asks for any. */
+    static void grant(Pod pod, ObjectNode status) {
+        if (!pod.resources().isEmpty()) {
+            status.set("resources", pod.resources().deepCopy());
+            PodResources.wanted(pod.tree(), "requests")
+                    .forEach((name, amount) ->
+                            Trees.child(status, "allocatedResources").put(name, amount.toString()));
+        }
+    }
+
+    static JsonNode present(JsonNode resources) {
         return resources.isEmpty() ? Trees.object() : resources;
     }
 

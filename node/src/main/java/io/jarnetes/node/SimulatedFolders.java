@@ -10,6 +10,9 @@ import tools.jackson.databind.node.ObjectNode;
 /** Folders that are never created, because nothing runs on simulated nodes that could use them. */
 final class SimulatedFolders implements VolumeFolders {
 
+    /** The name of a CSI driver can't have a slash, as the provisioner's does. */
+    private static final String DRIVER = "simulated.jarnetes.io";
+
     @Override
     public String provisioner() {
         return VolumeProvisioner.NAME;
@@ -35,6 +38,14 @@ final class SimulatedFolders implements VolumeFolders {
 
     @Override
     public void describe(PersistentVolumeClaim claim, ObjectNode volume) {
+        if (!claim.volumeAttributesClassName().isEmpty()) {
+            // Only a CSI volume may have a VolumeAttributesClass.
+            volume.withObjectProperty("spec")
+                    .set(
+                            "csi",
+                            Json.of("driver", DRIVER, "volumeHandle", ClaimedVolume.name(claim)));
+            return;
+        }
         String folder =
                 String.join("_", ClaimedVolume.name(claim), claim.namespace(), claim.name());
         volume.withObjectProperty("spec")

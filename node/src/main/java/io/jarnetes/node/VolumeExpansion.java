@@ -31,12 +31,13 @@ final class VolumeExpansion {
         this.clock = clock;
     }
 
-    /** Expands the volume, unless it is large enough. */
+    static boolean isWanted(PersistentVolumeClaim claim) {
+        return claim.bound() && claim.granted().compareTo(claim.requested()) < 0;
+    }
+
     void expand(PersistentVolumeClaim claim, PersistentVolume volume) {
         String wanted = claim.requested().text();
-        if (!claim.bound() || claim.granted().compareTo(claim.requested()) >= 0) {
-            return;
-        }
+
         KubeObject marked = claim;
         if (!claim.conditionTrue(RESIZING)) {
             events.normal(claim, RESIZING, "External resizer is resizing volume " + volume.name());

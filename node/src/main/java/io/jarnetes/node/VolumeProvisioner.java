@@ -50,6 +50,7 @@ public final class VolumeProvisioner implements AutoCloseable {
     private final VolumeSetup setup;
     private final Log log;
     private final VolumeExpansion expansion;
+    private final VolumeAttributes attributes;
     private final ReconcileLoop<String> claims;
     private final ReconcileLoop<String> volumes;
     private final Thread thread;
@@ -102,6 +103,7 @@ public final class VolumeProvisioner implements AutoCloseable {
         this.informers = new Informers(client, log, supervisor);
         this.setup = new VolumeSetup(administrator, folders, log);
         this.expansion = new VolumeExpansion(client, events, clock);
+        this.attributes = new VolumeAttributes(client, administrator, events);
         this.claims =
                 new ReconcileLoop<>(
                         "volume-provisioner", WORKERS, time, log, supervisor, this::claim);
@@ -173,13 +175,22 @@ public final class VolumeProvisioner implements AutoCloseable {
                     .of(Resource.PERSISTENT_VOLUMES)
                     .get(volume)
                     .filter(this::ours)
-                    .ifPresent(ours -> expansion.expand(claim, new PersistentVolume(ours)));
+                    .ifPresent(ours -> change(claim, new PersistentVolume(ours)));
         } else if (storageClass != null
                 && storageClass.provisioner().equals(folders.provisioner())
                 && claim.annotation(VolumeRules.PROVISIONER).equals(folders.provisioner())
                 && client.find(Resource.PERSISTENT_VOLUMES, "", ClaimedVolume.name(claim))
                         .isEmpty()) {
             provision(claim, storageClass);
+        }
+    }
+
+    /** One change at a time: its write brings the claim back for the other. */
+    private void change(PersistentVolumeClaim claim, PersistentVolume volume) {
+        if (VolumeExpansion.isWanted(claim)) {
+            expansion.expand(claim, volume);
+        } else if (folders.provisioner().equals(NAME) && VolumeAttributes.isChanged(claim)) {
+            attributes.modify(claim, volume);
         }
     }
 
@@ -203,6 +214,7 @@ public final class VolumeProvisioner implements AutoCloseable {
         if (refusal.isPresent()) {
             failed(claim, storageClass, refusal.get());
         } else if (folders.create(claim)) {
+            attributes.check(claim, "ProvisioningFailed");
             createVolume(claim, storageClass, host);
         } else {
             claims.addAfter(claim.key(), LOOK_AGAIN);

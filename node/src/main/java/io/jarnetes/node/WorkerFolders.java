@@ -53,6 +53,9 @@ final class WorkerFolders implements VolumeFolders {
         if (claim.volumeMode().equals("Block")) {
             return Optional.of("a folder can't have volumeMode Block");
         }
+        if (!claim.volumeAttributesClassName().isEmpty()) {
+            return Optional.of("a folder can't have a VolumeAttributesClass");
+        }
         if (claim.present("spec", "dataSourceRef")) {
             return Optional.of("a folder can't be filled from a data source");
         }

@@ -11,6 +11,8 @@ import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -190,5 +192,39 @@ class PodLifecycleTest {
                 .isEqualTo("100m");
         Pod given = after(waiting, step(waiting, NOW.plusSeconds(2)));
         assertThat(given.condition("PodResizePending").exists()).isFalse();
+    }
+
+    @Test
+    void aContainerWithoutResourcesShowsThatItCanBeResized() {
+        assertThat(running(POD).tree().at("/status/containerStatuses/0/resources").isObject())
+                .isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+                    /initContainerStatuses/0 | 'initContainers': [{'name': 's', 'image': 'i', 'restartPolicy': 'Always', %s}]
+                    /initContainerStatuses/0 | 'initContainers': [{'name': 'i', 'image': 'i', 'command': ['sleep', '9'], %s}]
+                    /containerStatuses/0     | 'containers': [{'name': 'c', 'image': 'i', 'command': ['false'], %s}]
+                    ""                       | %s
+                    """)
+    void everyKindOfResizeIsReported(String status, String fields) {
+        String spec =
+                "{'spec': {" + fields.formatted("'resources': {'requests': {'cpu': '%s'}}") + "}}";
+        Pod asked = with(running(with(POD, spec.formatted("100m"))), spec.formatted("200m"));
+        assertThat(PodResize.isWanted(asked)).isTrue();
+        Pod given = running(asked);
+        assertThat(PodResize.isWanted(given)).isFalse();
+        assertThat(Trees.text(given.status().at(status), "allocatedResources", "cpu"))
+                .isEqualTo("200m");
+    }
+
+    @Test
+    void aConditionWithoutATimeGetsOne() {
+        Pod pod = with(POD, "{'status': {'conditions': [{'type': 'Ready', 'status': 'True'}]}}");
+        assertThat(running(pod).condition("Ready").lastTransitionTime()).isEqualTo(NOW.toString());
     }
 }

@@ -11,7 +11,9 @@ import io.jarnetes.kubemodel.Condition;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.syntax.NameRules;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -237,5 +239,51 @@ class VolumeProvisionerTest {
                 .isEqualTo(
                         TestObjects.yaml(
                                 "{nodeSelectorTerms: [{matchExpressions: [{key: zone, operator: In, values: [one]}]}]}"));
+    }
+
+    private void editClaim(String yaml) {
+        KubeObject claim = store.get(Resource.PERSISTENT_VOLUME_CLAIMS, "ns", "c");
+        store.put(
+                Resource.PERSISTENT_VOLUME_CLAIMS,
+                TestObjects.merged(claim, TestObjects.yaml(yaml)));
+    }
+
+    private void attributesClass(String name) {
+        put(
+                Resource.VOLUME_ATTRIBUTES_CLASSES,
+                "{metadata: {name: %s}, driverName: jarnetes.io/simulated}".formatted(name));
+    }
+
+    @Test
+    void aVolumeWaitsForItsAttributesClassAndCanChangeIt() {
+        claim("c", "standard", "");
+        editClaim("{spec: {volumeAttributesClassName: silver}}");
+        start();
+        cluster.until(
+                "the event",
+                () ->
+                        store.list(Resource.EVENTS, "ns").stream()
+                                .anyMatch(event ->
+                                        event.text("message")
+                                                .contains("no VolumeAttributesClass silver")));
+        assertThat(has("pvc-uid-c")).isFalse();
+        attributesClass("silver");
+        cluster.advance(Duration.ofMinutes(20));
+        assertThat(volume("pvc-uid-c").spec().propertyNames())
+                .contains("csi")
+                .doesNotContain("hostPath");
+        assertThat(NameRules.dns1123Subdomain(volume("pvc-uid-c").text("spec", "csi", "driver")))
+                .isEmpty();
+
+        attributesClass("gold");
+        editClaim(
+                "{spec: {volumeName: pvc-uid-c, volumeAttributesClassName: gold}, status: {phase: Bound, capacity: {storage: 2Gi}}}");
+        cluster.until(
+                "the new class",
+                () ->
+                        store.get(Resource.PERSISTENT_VOLUME_CLAIMS, "ns", "c")
+                                .text("status", "currentVolumeAttributesClassName")
+                                .equals("gold"));
+        assertThat(volume("pvc-uid-c").text("spec", "volumeAttributesClassName")).isEqualTo("gold");
     }
 }

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.locks.LockSupport;
@@ -28,6 +29,8 @@ import tools.jackson.databind.node.ObjectNode;
  * occurred. The wait ends for a warning, after half a minute, and when the queue is half full.
  */
 public final class EventRecorder implements AutoCloseable {
+
+    private static final int MAX_NAME_LENGTH = 253;
 
     /** Which of the two Event APIs is written. */
     public enum Style {
@@ -279,11 +282,15 @@ public final class EventRecorder implements AutoCloseable {
         return namespace.isEmpty() ? "default" : namespace;
     }
 
-    /** The object's name and the time in nanoseconds, in hexadecimal. */
+    /**
+     * The object's name and the time in nanoseconds, in hexadecimal; as upstream, a UUID if that is
+     * too long.
+     */
     private String name(String about) {
         Instant now = clock.instant();
         long nanos = now.getEpochSecond() * 1_000_000_000L + now.getNano();
-        return about + "." + Long.toHexString(nanos);
+        String name = about + "." + Long.toHexString(nanos);
+        return name.length() <= MAX_NAME_LENGTH ? name : UUID.randomUUID().toString();
     }
 
     /** Events that aren't written yet are lost, but those that had to wait get a few seconds. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubemodel.Json;
+import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
@@ -22,15 +23,7 @@ class EventRecorderTest {
             recorded.join();
             return null;
         });
-        try (EventRecorder events =
-                new EventRecorder(
-                        client,
-                        EventRecorder.Style.EVENTS_V1,
-                        "scheduler",
-                        "",
-                        cluster.time().clock(),
-                        Log.none(),
-                        cluster.supervisor())) {
+        try (EventRecorder events = recorder()) {
             for (int i = 0; i < pods; i++) {
                 events.record(Json.of("name", "web-" + i), "Normal", "Scheduled", "Binding", "");
             }
@@ -38,5 +31,26 @@ class EventRecorderTest {
             cluster.settle();
             assertThat(cluster.store().list(Resource.EVENTS_V1, "default")).hasSize(pods);
         }
+    }
+
+    @Test
+    void theEventOfAnObjectWithTheLongestNameHasAValidName() {
+        try (EventRecorder events = recorder()) {
+            events.record(Json.of("name", "a".repeat(253)), "Normal", "Scheduled", "Binding", "");
+            cluster.settle();
+            String name = cluster.store().list(Resource.EVENTS_V1, "default").getFirst().name();
+            assertThat(NameRules.dns1123Subdomain(name)).isEmpty();
+        }
+    }
+
+    private EventRecorder recorder() {
+        return new EventRecorder(
+                client,
+                EventRecorder.Style.EVENTS_V1,
+                "scheduler",
+                "",
+                cluster.time().clock(),
+                Log.none(),
+                cluster.supervisor());
     }
 }
