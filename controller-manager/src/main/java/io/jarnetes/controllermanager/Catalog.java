@@ -25,6 +25,7 @@ import io.jarnetes.controllermanager.podgc.PodGarbageCollector;
 import io.jarnetes.controllermanager.protection.Protection;
 import io.jarnetes.controllermanager.quota.ResourceQuotaController;
 import io.jarnetes.controllermanager.replicaset.ReplicaSetController;
+import io.jarnetes.controllermanager.resourceclaim.ResourceClaimController;
 import io.jarnetes.controllermanager.rootca.RootCaPublisher;
 import io.jarnetes.controllermanager.serviceaccount.ServiceAccountController;
 import io.jarnetes.controllermanager.servicecidr.ServiceCidrController;
@@ -80,8 +81,6 @@ final class Catalog {
                     "attachdetach",
                     "legacy-serviceaccount-token-cleaner-controller",
                     "legacy-service-account-token-cleaner",
-                    "resourceclaim-controller",
-                    "resource-claim-controller",
                     "kube-apiserver-serving-clustertrustbundle-publisher-controller",
                     "podcertificaterequest-cleaner-controller",
                     "podgroup-protection-controller",
@@ -191,6 +190,10 @@ final class Catalog {
                         "horizontalpodautoscaling",
                         HorizontalAutoscaler::start),
                 entry("ephemeral-volume-controller", "ephemeral-volume", EphemeralVolumes::start),
+                entry(
+                        "resourceclaim-controller",
+                        "resource-claim-controller",
+                        ResourceClaimController::start),
                 entry("garbage-collector-controller", "garbagecollector", GarbageCollector::start));
     }
 

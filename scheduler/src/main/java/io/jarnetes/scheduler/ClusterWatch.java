@@ -106,6 +106,9 @@ final class ClusterWatch {
                 PodInfo pod = PodInfo.of(after);
                 boolean wanted =
                         !ours(before)
+                                || !Trees.same(
+                                        before.at("status", "resourceClaimStatuses"),
+                                        after.at("status", "resourceClaimStatuses"))
                                 || !Trees.same(before.spec(), after.spec())
                                 || !before.labels().equals(after.labels());
                 if (cache.has(after.uid())) {

@@ -166,6 +166,7 @@ public final class Scheduler extends RunningComponent {
                     new SchedulingLoop(
                             client,
                             informers.of(Resource.PODS),
+                            new ClaimGate(informers, queue),
                             cache,
                             queue,
                             nominator,

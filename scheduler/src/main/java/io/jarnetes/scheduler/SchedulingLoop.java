@@ -43,6 +43,7 @@ final class SchedulingLoop implements Runnable {
     private final VolumeBinder volumes;
     private final PodStatus status;
     private final Informer pods;
+    private final ClaimGate claims;
     private final Cache cache;
     private final SchedulingQueue queue;
     private final Nominator nominator;
@@ -57,6 +58,7 @@ final class SchedulingLoop implements Runnable {
     SchedulingLoop(
             ApiClient client,
             Informer pods,
+            ClaimGate claims,
             Cache cache,
             SchedulingQueue queue,
             Nominator nominator,
@@ -73,6 +75,7 @@ final class SchedulingLoop implements Runnable {
         this.volumes = new VolumeBinder(client, cache, bindings);
         this.status = new PodStatus(client, pods, events, clock, log);
         this.pods = pods;
+        this.claims = claims;
         this.cache = cache;
         this.queue = queue;
         this.nominator = nominator;
@@ -117,6 +120,11 @@ final class SchedulingLoop implements Runnable {
 
     private void schedule(QueuedPod queued, Profile profile) {
         PodInfo pod = queued.pod();
+        if (!claims.admits(pod.pod())) {
+            // As upstream, the pod gets neither a condition nor an event.
+            queue.failed(queued.refused(ClaimGate.PLUGIN), false);
+            return;
+        }
         Snapshot cluster = cache.snapshot().withNominated(nominator.byNode());
         int nodes = cluster.nodes().size();
         if (nodes == 0) {

@@ -143,4 +143,49 @@ class WakeUpTest {
 
         assertThat(world.pod("p").condition("PodScheduled").message()).contains("Insufficient cpu");
     }
+
+    private void resourceClaim(String metadata) {
+        world.put(Resource.RESOURCE_CLAIMS, "{metadata: {namespace: ns, %s}}".formatted(metadata));
+        world.settle();
+    }
+
+    @Test
+    void aResourceClaimIsCreated() {
+        waiting("1", ", resourceClaims: [{name: gpu, resourceClaimName: c}]");
+        assertThat(world.pod("p").conditions()).isEmpty();
+        resourceClaim("name: c");
+        assertThat(world.where("p")).isEqualTo("a");
+    }
+
+    @Test
+    void aResourceClaimThatIsBeingDeletedDoesNotCount() {
+        resourceClaim("name: c, finalizers: [a/b], deletionTimestamp: '2026-01-01T00:00:00Z'");
+        waiting("1", ", resourceClaims: [{name: gpu, resourceClaimName: c}]");
+    }
+
+    @Test
+    void thePodsStatusNamesItsOwnResourceClaim() {
+        waiting("1", ", resourceClaims: [{name: gpu, resourceClaimTemplateName: t}]");
+        resourceClaim("name: foreign");
+        resourceClaim(
+                "name: own, ownerReferences: [{apiVersion: v1, kind: Pod, name: p, uid: '%s', controller: true}]"
+                        .formatted(world.pod("p").uid()));
+        String status = "{status: {resourceClaimStatuses: [{name: gpu, resourceClaimName: %s}]}}";
+        world.edit(PODS, "p", status.formatted("foreign"));
+        assertThat(world.where("p")).isEmpty();
+        world.edit(PODS, "p", status.formatted("own"));
+        assertThat(world.where("p")).isEqualTo("a");
+    }
+
+    @Test
+    void nothingWaitsForResourceClaimsThatAreNotServed() {
+        world.server()
+                .refuse(ask ->
+                        ask.resource().plural().equals("resourceclaims")
+                                ? ApiException.of(404, Json.of("reason", "NotFound"))
+                                : null);
+        world.pod("p", "1", ", resourceClaims: [{name: gpu, resourceClaimName: c}]");
+        world.settle();
+        assertThat(world.where("p")).isEqualTo("a");
+    }
 }

@@ -95,6 +95,15 @@ public record Resource(
                     "volumeattributesclasses",
                     "VolumeAttributesClass",
                     false);
+    public static final Resource RESOURCE_CLAIMS =
+            new Resource("resource.k8s.io", "v1", "resourceclaims", "ResourceClaim", true);
+    public static final Resource RESOURCE_CLAIM_TEMPLATES =
+            new Resource(
+                    "resource.k8s.io",
+                    "v1",
+                    "resourceclaimtemplates",
+                    "ResourceClaimTemplate",
+                    true);
     public static final Resource VALIDATING_ADMISSION_POLICIES =
             new Resource(
                     "admissionregistration.k8s.io",

@@ -118,6 +118,16 @@ class MissingAddonsTest {
                     .contains("--addons=ingress", "ADDONS=ingress");
             assertThat(discovery(client, "kubectl top pod")).contains("--addons=metrics-server");
             assertThat(discovery(client, "kubectl get")).isEmpty();
+            String claims =
+                    SERVER + ", 'resourceClaims': [{'name': 'a', 'resourceClaimName': 'b'}]";
+            assertThat(create(client, APPS + "deployments", "{" + replicas(claims) + "}"))
+                    .contains("allocates no devices", "waits until they exist");
+            assertThat(
+                            create(
+                                    client,
+                                    "/apis/resource.k8s.io/v1/namespaces/default/resourceclaims",
+                                    "{}"))
+                    .contains("ResourceClaims stay pending");
 
             create(client, NETWORKING + "ingressclasses", "{'controller': 'example.com/own'}");
             Eventually.until(

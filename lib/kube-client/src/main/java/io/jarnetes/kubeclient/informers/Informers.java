@@ -3,6 +3,7 @@ package io.jarnetes.kubeclient.informers;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubeclient.ApiClient;
+import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.StoppedException;
 import java.util.LinkedHashMap;
@@ -40,6 +41,22 @@ public final class Informers implements AutoCloseable {
         }
         return informers.computeIfAbsent(
                 resource, r -> new Informer(client, r, r.path(), "", log, supervisor).start());
+    }
+
+    /**
+     * Asks the API server whether it has a resource that its flags can turn off. An informer of
+     * such a resource would never sync.
+     */
+    public boolean isServed(Resource resource) {
+        try {
+            client.get(resource.path() + "?limit=1");
+            return true;
+        } catch (ApiException e) {
+            if (e.notFound()) {
+                return false;
+            }
+            throw e;
+        }
     }
 
     /**

@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.admission;
 import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.apiserver.server.trace.RequestRecorder;
 import io.jarnetes.kubemodel.Trees;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -37,7 +38,7 @@ public record MissingAddons(Set<String> missing, boolean simulated, Listers list
     /** Says that the scheduler has no profile besides {@code default-scheduler}. */
     public static final String SECOND_SCHEDULER = "second-scheduler";
 
-    /** Leaves only the warnings of {@link InstalledAddons}. */
+    /** Leaves only the warnings of {@link InstalledAddons} and {@link UnallocatedDevices}. */
     public static final String NONE = "none";
 
     @Override
@@ -67,6 +68,12 @@ public record MissingAddons(Set<String> missing, boolean simulated, Listers list
         if (object == null) {
             return List.of();
         }
+        List<String> warnings = new ArrayList<>(programs(write, object));
+        UnallocatedDevices.of(write, object).ifPresent(warnings::add);
+        return warnings;
+    }
+
+    private List<String> programs(AdmissionAttributes write, ObjectNode object) {
         Optional<String> addon = addon(write, object);
         if (addon.isPresent() || !simulated) {
             return addon.map(List::of).orElse(List.of());

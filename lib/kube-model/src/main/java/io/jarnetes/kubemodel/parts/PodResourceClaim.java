@@ -1,0 +1,43 @@
+package io.jarnetes.kubemodel.parts;
+
+import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.Trees;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+
+/** An item of a pod's {@code spec.resourceClaims}. */
+public record PodResourceClaim(KubeObject pod, JsonNode tree) {
+
+    public static List<PodResourceClaim> all(KubeObject pod) {
+        return Trees.all(pod.at("spec", "resourceClaims"), each -> new PodResourceClaim(pod, each));
+    }
+
+    /** The name by which the pod's containers refer to it. */
+    public String name() {
+        return Trees.text(tree, "name");
+    }
+
+    /** Empty if the pod names a ResourceClaim itself. */
+    public String templateName() {
+        return Trees.text(tree, "resourceClaimTemplateName");
+    }
+
+    /** The ResourceClaim's name; empty until one has been created from the template. */
+    public String claimName() {
+        return Trees.text(templateName().isEmpty() ? tree : status(), "resourceClaimName");
+    }
+
+    /** False if a status without a claim's name says that the pod can do without one. */
+    public boolean needed() {
+        return status().isEmpty() || !claimName().isEmpty();
+    }
+
+    private JsonNode status() {
+        for (JsonNode each : pod.at("status", "resourceClaimStatuses")) {
+            if (Trees.text(each, "name").equals(name())) {
+                return each;
+            }
+        }
+        return Trees.object();
+    }
+}
