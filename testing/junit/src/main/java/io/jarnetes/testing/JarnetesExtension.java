@@ -11,6 +11,7 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ExtensionContext.Store;
@@ -53,7 +54,8 @@ final class JarnetesExtension
 
     /**
      * This is the only call that precedes every extension's beforeAll, where Quarkus starts its
-     * application. It starts no cluster, because another condition may still skip the class.
+     * application. It usually starts no cluster, because another condition may still skip the
+     * class.
      */
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
@@ -61,8 +63,46 @@ final class JarnetesExtension
                 && context.getTestMethod().isEmpty()
                 && !AnnotationSupport.isAnnotated(context.getRequiredTestClass(), Disabled.class)) {
             announce(context);
+            if (comesTooLate(context.getRequiredTestClass())) {
+                startEarly(context);
+            }
         }
         return ConditionEvaluationResult.enabled("@JarnetesTest skips nothing");
+    }
+
+    /**
+     * Whether another extension's beforeAll precedes ours, and none exists only to skip classes.
+     */
+    private static boolean comesTooLate(Class<?> test) {
+        boolean beforeOurs = true;
+        boolean late = false;
+        for (ExtendWith declared :
+                AnnotationSupport.findRepeatableAnnotations(test, ExtendWith.class)) {
+            for (Class<?> extension : declared.value()) {
+                beforeOurs &= extension != JarnetesExtension.class;
+                if (BeforeAllCallback.class.isAssignableFrom(extension)) {
+                    late |= beforeOurs;
+                } else if (ExecutionCondition.class.isAssignableFrom(extension)) {
+                    return false;
+                }
+            }
+        }
+        return late;
+    }
+
+    /** Spares an application's first request the wait, which its time limits may not allow. */
+    private void startEarly(ExtensionContext context) {
+        Thread thread = Thread.currentThread();
+        ClassLoader before = thread.getContextClassLoader();
+        // Quarkus sets the application's loader only after the conditions.
+        thread.setContextClassLoader(context.getRequiredTestClass().getClassLoader());
+        try {
+            claim(context);
+        } catch (JarnetesException e) {
+            // The cluster remembers this, and beforeAll reports it.
+        } finally {
+            thread.setContextClassLoader(before);
+        }
     }
 
     @Override

@@ -12,6 +12,11 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URL;
 import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An address on loopback for clients that are created before their cluster has a port and a token.
@@ -24,6 +29,9 @@ final class Relay {
     static final String TOKEN = UUID.randomUUID().toString();
 
     private static final int BUFFER_BYTES = 16384;
+
+    /** Fabric8 waits ten seconds for an answer, and tries eleven times. */
+    private static final int PATIENCE_SECONDS = 6;
 
     /** Where a relay leads. */
     interface Route {
@@ -77,18 +85,8 @@ final class Relay {
             if (requests.read() < 0) {
                 return;
             }
-            JarnetesCluster cluster;
-            try {
-                cluster = route.cluster();
-            } catch (RuntimeException | AssertionError | LinkageError e) {
-                String why = e instanceof JarnetesException ? e.getMessage() : e.toString();
-                DeadEnd.refuse(
-                        client,
-                        "Jarnetes keeps default clients away from real clusters, and has none for this one: "
-                                + why);
-                return;
-            }
-            if (isWaiting(client, requests)) {
+            JarnetesCluster cluster = clusterOrAnswer(client);
+            if (cluster != null && isWaiting(client, requests)) {
                 requests.reset();
                 requests.mark(0);
                 forward(client, requests, cluster);
@@ -98,7 +96,31 @@ final class Relay {
         }
     }
 
-    /** A client that gave up during a slow start repeats its request, which must not run twice. */
+    /** Returns null if the client has been told why there is no cluster. */
+    private @Nullable JarnetesCluster clusterOrAnswer(Socket client)
+            throws IOException, InterruptedException {
+        FutureTask<JarnetesCluster> cluster = new FutureTask<>(route::cluster);
+        daemon(cluster).start();
+        try {
+            return cluster.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        } catch (TimeoutException e) {
+            DeadEnd.putOff(client, "the test's cluster is still starting");
+        } catch (ExecutionException e) {
+            String why =
+                    e.getCause() instanceof JarnetesException ours
+                            ? ours.getMessage()
+                            : e.getMessage();
+            DeadEnd.refuse(
+                    client,
+                    "Jarnetes keeps default clients away from real clusters, and has none for this one: "
+                            + why);
+        }
+        return null;
+    }
+
+    /**
+     * A client that gave up during a slow start may repeat its request, which must not run twice.
+     */
     private static boolean isWaiting(Socket client, InputStream requests) throws IOException {
         client.setSoTimeout(1);
         try {

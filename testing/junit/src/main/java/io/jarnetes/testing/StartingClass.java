@@ -22,7 +22,7 @@ final class StartingClass {
 
     private static final int LOOK_MILLIS = 20;
 
-    /** Together shorter than the ten seconds that Fabric8 waits for an answer. */
+    /** The request may be a parallel class's, so the initialiser gets some time to end. */
     private static final int LOOKS = 250;
 
     /** One look could fall between two steps of the preparation. */
@@ -33,6 +33,7 @@ final class StartingClass {
     private @Nullable LazyCluster cluster;
     private boolean named;
     private boolean gone;
+    private int looks;
 
     /** The cluster for an annotation: the one that the initialiser has used, if that fits. */
     synchronized LazyCluster clusterFor(JarnetesTest annotation) {
@@ -72,13 +73,13 @@ final class StartingClass {
      */
     synchronized Optional<LazyCluster> cluster() throws InterruptedException {
         int absent = 0;
-        for (int look = 0; cluster == null && !gone; look++) {
-            if (look == LOOKS) {
+        while (cluster == null && !gone) {
+            List<StackTraceElement> frames = preparation();
+            if (!frames.isEmpty() && ++looks > LOOKS) {
                 throw new JarnetesException(
                         "the static initialiser of a class without @JarnetesTest has no cluster yet."
                                 + " Annotate that class, or move its requests to a @BeforeAll method");
             }
-            List<StackTraceElement> frames = preparation();
             absent = frames.isEmpty() ? absent + 1 : 0;
             gone = absent == LOOKS_UNTIL_GONE;
             for (int i = frames.size() - 1; i >= 0 && cluster == null; i--) {

@@ -125,7 +125,8 @@ class OtherExtensionsTest {
         @RegisterExtension static final Operator OPERATOR = new Operator();
     }
 
-    @JarnetesTest(flags = "--nope")
+    @ExtendWith(Application.class)
+    @JarnetesTest(nodes = 5)
     @EnabledIfSystemProperty(named = "never.set", matches = "true")
     static class SkippedCase extends NeverRuns {}
 
@@ -135,6 +136,7 @@ class OtherExtensionsTest {
 
         @Override
         public void beforeAll(ExtensionContext context) {
+            assertThat(TestClusters.running(context)).isPresent();
             cluster = new Operator().cluster();
         }
     }
@@ -145,6 +147,8 @@ class OtherExtensionsTest {
         @Test
         void hasTheSameCluster(KubernetesClient client) {
             assertThat(Application.cluster).isEqualTo(identity(client));
+            JarnetesTest skipped = SkippedCase.class.getAnnotationsByType(JarnetesTest.class)[0];
+            assertThat(LazyCluster.of(skipped).running()).isEmpty();
         }
     }
 
