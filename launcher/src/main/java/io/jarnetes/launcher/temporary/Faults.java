@@ -58,6 +58,8 @@ public final class Faults {
         switches.stop(checked(name));
         try (ApiProbe api = running.api()) {
             awaitNodes(api);
+            // The node controller skips a Pod whose latest status it hasn't seen yet.
+            running.awaitWatches();
             editStatus(api, name, node -> NodeLifecycleController.unknown(node, clock.instant()));
         }
         running.awaitReactions();

@@ -2,6 +2,7 @@ package io.jarnetes.launcher.temporary;
 
 import io.jarnetes.apiserver.server.KubeApiserver;
 import io.jarnetes.apiserver.server.storage.Storage;
+import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import io.jarnetes.base.Program;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.network.Answer;
@@ -46,7 +47,17 @@ record Running(List<Program> programs, CommandLines lines, PkiDirectory pki) {
 
     /** See {@link KubeApiserver#catchUp}. */
     void catchUp() {
-        latest(KubeApiserver.class).ifPresent(KubeApiserver::catchUp);
+        await("the API server to catch up with etcd", this::caughtUp);
+    }
+
+    private boolean caughtUp() {
+        try {
+            latest(KubeApiserver.class).ifPresent(KubeApiserver::catchUp);
+            return true;
+        } catch (StorageException e) {
+            // The cache waits only a few seconds for etcd, which a busy machine may exceed.
+            return false;
+        }
     }
 
     /** Waits until the API server's and the controllers' informers have listed again. */

@@ -35,6 +35,9 @@ class ComponentsTest {
             Deployment web = client.resource(ClusterTest.deployment("web", 3)).create();
             web.setStatus(new DeploymentStatusBuilder().withReplicas(7).build());
             client.resource(web).updateStatus();
+            client.resource("apiVersion: v1\nkind: ServiceAccount\nmetadata: {name: app}").create();
+            assertThatThrownBy(() -> cluster.clientFor("default", "app").pods().list())
+                    .hasMessageContaining("\"system:serviceaccount:default:app\" cannot list");
             // This waits until all controllers are done.
             cluster.save("written");
             assertThat(client.resource(web).get().getStatus().getReplicas()).isEqualTo(7);

@@ -213,7 +213,14 @@ class OperatorToolsTest {
                     .hasMessageContaining("failed calling webhook \"denial.example.org\"");
 
             admin.namespaces().withName("ops").delete();
+            cluster.save("deleted");
             cluster.advance(Duration.ofMinutes(1));
+            admin.namespaces()
+                    .withName("ops")
+                    .waitUntilCondition(
+                            stuck -> stuck.getStatus().toString().contains("conversion webhook"),
+                            2,
+                            TimeUnit.MINUTES);
             cluster.compact();
             cluster.reset();
             assertThat(admin.raw(GADGETS.formatted("v2"))).contains("\"items\":[]");
