@@ -24,6 +24,7 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Tests definitions that are created all at once, as installations do, some of which want the same
@@ -151,6 +152,24 @@ class DefinitionsAtOnceTest {
             Eventually.until(
                     "the stored definitions to be served",
                     () -> customs.including(extensions, "customresourcedefinitions").has(custom));
+        }
+    }
+
+    @Test
+    void aDefinitionHasConditionsAsSoonAsItsCreationIsAnswered() throws Exception {
+        try (ReadyApi api = new ReadyApi(dir, new FakeEtcdKv())) {
+            for (int group = 0; group < GROUPS; group++) {
+                String path = DEFINITIONS + "/as.g" + group + ".example.com";
+                JsonNode created =
+                        group % 2 == 0
+                                ? api.ok("POST", DEFINITIONS, definition(group, "as"))
+                                : api.ok(
+                                        "APPLY",
+                                        path + "?fieldManager=test",
+                                        definition(group, "as"));
+                assertThat(api.get(path).toString()).contains("InitialNamesAccepted");
+                assertThat(created.at("/status/conditions")).isEmpty();
+            }
         }
     }
 

@@ -146,6 +146,8 @@ public final class CustomResources implements ServedResources, OpenApiDocuments,
         if (informer != null || synced.isDone()) {
             return;
         }
+        registry.guard(
+                DEFINITIONS, "", new FirstConditions(definitions(), environment.clock(), log));
         informer = Informer.start(definitions(), controller, metrics, supervisor, log);
         informer.synced().thenRun(() -> synced.complete(null));
     }

@@ -34,6 +34,7 @@ import io.jarnetes.text.GoDuration;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -453,7 +454,7 @@ public final class RequestFilters implements Application {
                         body(exchange),
                         user,
                         info,
-                        clock.instant().plus(settings.requestTimeout()));
+                        info.longRunning() ? Instant.MAX : clock.instant().plus(timeout(query)));
         if (info.isResourceRequest()) {
             withTrace(request, exchange);
             return;

@@ -19,7 +19,10 @@ public record GuardedStore(Store store, WriteGuard guard) implements Store {
     @Override
     public ObjectNode create(
             RequestContext context, String name, ObjectNode object, AdmissionHook admission) {
-        return store.create(context, name, object, guarded(context, "create", "", admission));
+        ObjectNode stored =
+                store.create(context, name, object, guarded(context, "create", "", admission));
+        created(context, stored);
+        return stored;
     }
 
     @Override
@@ -30,8 +33,19 @@ public record GuardedStore(Store store, WriteGuard guard) implements Store {
             boolean mayCreate,
             AdmissionHook admission) {
         String verb = change.replaces() ? "update" : "patch";
-        return store.update(
-                context, name, change, mayCreate, guarded(context, verb, name, admission));
+        Updated updated =
+                store.update(
+                        context, name, change, mayCreate, guarded(context, verb, name, admission));
+        if (updated.created()) {
+            created(context, updated.object());
+        }
+        return updated;
+    }
+
+    private void created(RequestContext context, ObjectNode stored) {
+        if (!context.dryRun()) {
+            guard.afterCreation(context, stored);
+        }
     }
 
     private AdmissionHook guarded(

@@ -41,4 +41,7 @@ public interface WriteGuard {
 
     /** Sees the valid object that would be stored, before validating admission does. */
     default void afterValidation(Write write) {}
+
+    /** Sees a new object that has been stored, before the client does. It is too late to refuse. */
+    default void afterCreation(RequestContext context, ObjectNode stored) {}
 }
