@@ -148,6 +148,18 @@ class LaunchersTest {
         assertThat(arguments("LC_ALL=C", "etcd")).contains(own);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"etcd --help", "kube-apiserver --help", "kube-apiserver --version"})
+    void aQuestionToAServerStartsLikeAShortCommand(String words) throws IOException {
+        assertThat(List.of(cache("up"), cache("etcd"), cache("apiserver")))
+                .doesNotContainAnyElementsOf(arguments("", words));
+        String small = cache("cli");
+        assertThat(arguments("", words))
+                .containsSequence(new JvmFlags().get("cli"))
+                .contains(small);
+        assertThat(arguments("", words + "=false")).doesNotContain(small);
+    }
+
     @Test
     void etcdctlHasASecondCacheForTls() throws IOException {
         String plain = cache("etcdctl");
