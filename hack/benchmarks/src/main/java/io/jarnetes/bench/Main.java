@@ -8,6 +8,7 @@ import io.jarnetes.bench.controlplane.ChurnBench;
 import io.jarnetes.bench.controlplane.DefinitionsBench;
 import io.jarnetes.bench.controlplane.GrowthBench;
 import io.jarnetes.bench.controlplane.IdleBench;
+import io.jarnetes.bench.controlplane.OperatorsBench;
 import io.jarnetes.bench.controlplane.PodsBench;
 import io.jarnetes.bench.controlplane.SchedulerBench;
 import io.jarnetes.bench.controlplane.StartupBench;
@@ -145,6 +146,7 @@ final class Main {
             case "backup" -> new BackupBench(run).run();
             case "streams" -> StreamsBench.run(run);
             case "testing" -> new JavaTestsBench(run).run();
+            case "operators" -> new OperatorsBench(run).run();
             case "etcdctl" -> EtcdctlBench.run(run);
             case "launchers" -> LaunchersBench.run(run);
             case "apiserver" -> new ApiserverBench(run).run();

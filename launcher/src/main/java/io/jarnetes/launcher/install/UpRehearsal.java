@@ -75,6 +75,7 @@ final class UpRehearsal {
                 try (ApiClient api =
                         ApiClient.connect(KubeConfig.load(pki.kubeconfig("admin")), NAME)) {
                     firstTest(api, pki, endpoint.group());
+                    new OperatorRehearsal(api, dir.resolve("pki")).play();
                     heartbeats(api);
                 }
                 foreignClient(
@@ -145,7 +146,7 @@ final class UpRehearsal {
      * Waits without a limit: {@link Jobs} gives up on a run that has become idle. The pauses grow,
      * so that a long wait doesn't look like work.
      */
-    private static void await(BooleanSupplier condition) {
+    static void await(BooleanSupplier condition) {
         for (long pause = LOOK_NANOS; !condition.getAsBoolean(); pause += pause / 100) {
             LockSupport.parkNanos(pause);
         }

@@ -165,6 +165,10 @@ final class ApiProcess implements ApiConnection.Source, AutoCloseable {
         return Proc.cpuMicros(process.pid());
     }
 
+    int port() {
+        return port;
+    }
+
     long pid() {
         return process.pid();
     }

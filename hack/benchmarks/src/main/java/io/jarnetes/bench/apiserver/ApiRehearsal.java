@@ -7,6 +7,8 @@ import static io.jarnetes.bench.apiserver.ApiObjects.bytes;
 
 import io.jarnetes.base.NettyTransport;
 import io.jarnetes.bench.measure.Contender;
+import io.jarnetes.bench.measure.Processes;
+import io.jarnetes.bench.measure.Programs;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -75,6 +77,7 @@ final class ApiRehearsal {
         try (ApiProcess server =
                 ApiProcess.start(
                         contender, Path.of(args[0]), pki, etcd, loops, Integer.MAX_VALUE)) {
+            playOperator(server, pki);
             try (ApiConnection connection = server.connect();
                     ApiRequests clients = new ApiRequests(server)) {
                 new ApiRehearsal(server, connection, clients).play();
@@ -84,6 +87,22 @@ final class ApiRehearsal {
         } finally {
             loops.shutdownGracefully(0, 0, TimeUnit.SECONDS).sync();
         }
+    }
+
+    /**
+     * That rehearsal is a program in the jar, because this module is built without the launcher.
+     */
+    private static void playOperator(ApiProcess server, Path pki)
+            throws IOException, InterruptedException {
+        Processes.output(
+                List.of(
+                        Programs.JAVA,
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        "io.jarnetes.launcher.install.OperatorRehearsal",
+                        "https://127.0.0.1:" + server.port(),
+                        pki.toString()));
     }
 
     private void play() throws IOException, InterruptedException {

@@ -1,0 +1,142 @@
+package io.jarnetes.bench.controlplane;
+
+import io.jarnetes.bench.measure.Processes;
+import io.jarnetes.bench.measure.Programs;
+import io.jarnetes.bench.measure.Run;
+import io.jarnetes.bench.report.Figures;
+import io.jarnetes.bench.report.Section;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/** {@code hack/bench operators}: what the tests of an operator wait for in a new cluster. */
+public final class OperatorsBench {
+    private static final String GROUP = "plain.test";
+
+    private final Run run;
+    private final int busyLoops = Runtime.getRuntime().availableProcessors() * 3 / 2;
+
+    private interface Round {
+        void play(Figures figures, Cluster cluster, OperatorSteps steps)
+                throws IOException, InterruptedException;
+    }
+
+    public OperatorsBench(Run run) {
+        this.run = run;
+    }
+
+    public void run() throws IOException, InterruptedException {
+        inNewClusters(
+                Section.FIRST_USES,
+                """
+                As soon as a new cluster with one member is ready, in this order: a CRD until it is
+                established; a server-side apply; a CRD with a CEL rule, until that has refused an
+                object; the first request that reaches an admission webhook.
+                """,
+                OperatorsBench::firstUses);
+        inNewClusters(
+                Section.BUSY_CRD,
+                """
+                A new cluster's first CRD beside %d busy loops, until a client sees a condition: from
+                the request (`crd`), from its response (`gap`, which `kubectl wait` can fall into), and
+                from the first event of another client's watch (`gap.watched`). Jarnetes responds only
+                when the conditions are there, so its `gap` is the time of one GET.
+                """
+                        .formatted(busyLoops),
+                this::busyDefinition);
+        int rounds = run.rounds(7, 3);
+        String method =
+                """
+                The CPU time of `etcd --help` and `kube-apiserver --help` together, which envtest calls
+                before each start. Rounds: %d.
+                """
+                        .formatted(rounds);
+        run.measure(
+                Section.PROBES,
+                Cluster.peer(run),
+                method,
+                figures -> {
+                    for (int round = 0; round < rounds; round++) {
+                        probe(figures);
+                    }
+                });
+    }
+
+    private void inNewClusters(Section section, String method, Round round)
+            throws IOException, InterruptedException {
+        int rounds = run.rounds(7, 3);
+        run.measure(
+                section,
+                Cluster.peer(run),
+                method + "Rounds: " + rounds + ", in turn.",
+                figures -> {
+                    for (int turn = 0; turn < 2 * rounds; turn++) {
+                        try (Cluster cluster = Cluster.fresh(run, turn % 2 == 0, 1, 1)) {
+                            cluster.start();
+                            try (OperatorSteps steps = new OperatorSteps(cluster)) {
+                                round.play(figures, cluster, steps);
+                            }
+                        }
+                    }
+                });
+    }
+
+    private static void firstUses(Figures figures, Cluster cluster, OperatorSteps steps)
+            throws IOException, InterruptedException {
+        figures.add("operators.first.crd", "ms", cluster.our(), steps.define(GROUP, ""));
+        figures.add("operators.first.apply", "ms", cluster.our(), steps.apply());
+        figures.add("operators.first.cel", "ms", cluster.our(), steps.breakRule());
+        figures.add("operators.first.webhook", "ms", cluster.our(), steps.callWebhook());
+    }
+
+    private void busyDefinition(Figures figures, Cluster cluster, OperatorSteps steps)
+            throws IOException, InterruptedException {
+        for (int i = 0; i < busyLoops; i++) {
+            cluster.spawn("busy", List.of("sh", "-c", "while :; do :; done"));
+        }
+        CompletableFuture<Double> watched = steps.watchConditions();
+        double created = steps.create(GROUP, "");
+        double gap = steps.awaitConditions(GROUP);
+        figures.add("operators.busy.crd", "ms", cluster.our(), created + gap);
+        figures.add("operators.busy.gap", "ms", cluster.our(), gap);
+        figures.add("operators.busy.gap.watched", "ms", cluster.our(), watched.join());
+    }
+
+    private void probe(Figures figures) throws IOException, InterruptedException {
+        Programs programs = run.programs();
+        double ours = 0;
+        double theirs = 0;
+        double asServer = 0;
+        for (String name : List.of("etcd", "kube-apiserver")) {
+            ours += helpCpuMillis(List.of(programs.cache().resolve("bin", name).toString()));
+            theirs += helpCpuMillis(List.of(programs.upstream(name)));
+            asServer +=
+                    helpCpuMillis(
+                            Processes.plus(
+                                    programs.javaFor(name),
+                                    "-jar",
+                                    programs.jar().toString(),
+                                    name));
+        }
+        figures.add("operators.probes.cpu", "ms", true, ours);
+        figures.add("operators.probes.cpu", "ms", false, theirs);
+        Figures own = figures.besideItself("ours with the servers' JVM flags and caches");
+        own.add("operators.probes.cpu.ours", "ms", true, ours);
+        own.add("operators.probes.cpu.ours", "ms", false, asServer);
+    }
+
+    /** Java can't tell the CPU time of a process that has ended, but a shell can. */
+    private static double helpCpuMillis(List<String> program)
+            throws IOException, InterruptedException {
+        String script = "TIMEFORMAT='%U %S'; time \"$0\" \"$@\" --help > /dev/null 2>&1";
+        String seconds =
+                Processes.output(
+                        Processes.plus(
+                                List.of("bash", "-c", script), program.toArray(String[]::new)));
+        return 1e3
+                * Stream.of(seconds.replace(',', '.').split(" "))
+                        .mapToDouble(Double::parseDouble)
+                        .sum();
+    }
+}
