@@ -179,35 +179,38 @@ public final class KubeControllerManager implements Program {
         }
 
         private void ignoreOthers() {
-            common.ignoreStrings(
+            common.ignore(
+                    "kube-api-qps=20",
+                    "kube-api-burst=30",
+                    "authentication-tolerate-lookup-failure=false",
+                    "contention-profiling=false",
                     "leader-migration-config",
                     "cloud-config",
                     "cloud-provider",
-                    "cluster-name",
-                    "controller-shutdown-timeout",
+                    "cluster-name=kubernetes",
+                    "controller-shutdown-timeout=10s",
                     "external-cloud-volume-plugin",
-                    "min-resync-period",
-                    "route-reconciliation-period",
-                    "attach-detach-reconcile-sync-period",
-                    "mirroring-endpointslice-updates-batch-period",
-                    "legacy-service-account-token-clean-up-period",
-                    "flex-volume-plugin-dir",
-                    "pv-recycler-increment-timeout-nfs",
-                    "pv-recycler-minimum-timeout-hostpath",
-                    "pv-recycler-minimum-timeout-nfs",
+                    "min-resync-period=12h",
+                    "route-reconciliation-period=10s",
+                    "attach-detach-reconcile-sync-period=1m",
+                    "mirroring-endpointslice-updates-batch-period=0s",
+                    "legacy-service-account-token-clean-up-period=8760h",
+                    "flex-volume-plugin-dir=/usr/libexec/kubernetes/kubelet-plugins/volume/exec/",
+                    "pv-recycler-increment-timeout-nfs=30",
+                    "pv-recycler-minimum-timeout-hostpath=60",
+                    "pv-recycler-minimum-timeout-nfs=300",
                     "pv-recycler-pod-template-filepath-hostpath",
                     "pv-recycler-pod-template-filepath-nfs",
-                    "pv-recycler-timeout-increment-hostpath",
-                    "concurrent-service-syncs",
-                    "concurrent-device-taint-eviction-syncs",
-                    "concurrent-resourceclaim-syncs");
-            common.ignoreBooleans(
-                    "enable-leader-migration",
-                    "configure-cloud-routes",
-                    "disable-attach-detach-reconcile-sync",
-                    "disable-force-detach-on-timeout",
-                    "enable-hostpath-provisioner",
-                    "unsupported-kube-api-over-localhost");
+                    "pv-recycler-timeout-increment-hostpath=30",
+                    "concurrent-service-syncs=1",
+                    "concurrent-device-taint-eviction-syncs=8",
+                    "concurrent-resourceclaim-syncs=50",
+                    "enable-leader-migration=false",
+                    "configure-cloud-routes=true",
+                    "disable-attach-detach-reconcile-sync=false",
+                    "disable-force-detach-on-timeout=false",
+                    "enable-hostpath-provisioner=false",
+                    "unsupported-kube-api-over-localhost=false");
         }
 
         private Flag<String> file(String name, String usage) {

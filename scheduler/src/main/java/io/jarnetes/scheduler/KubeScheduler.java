@@ -54,7 +54,12 @@ public final class KubeScheduler implements Program {
                                 "write-config-to",
                                 "",
                                 "Not supported yet: write the configuration to this file and exit");
-        common.ignoreBooleans("unsupported-kube-api-over-localhost");
+        common.ignore(
+                "kube-api-qps=50",
+                "kube-api-burst=100",
+                "authentication-tolerate-lookup-failure=true",
+                "contention-profiling=true",
+                "unsupported-kube-api-over-localhost=false");
         Optional<Integer> end = common.parse(invocation);
         if (end.isPresent()) {
             return end.get();

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** One run of a program, on a thread of its own, with its output in a log file. */
@@ -22,12 +23,14 @@ public final class Component {
 
     private final CommandLines.Line line;
     private final Logs logs;
+    private final Consumer<String> warnings;
     private final CompletableFuture<Void> stop = new CompletableFuture<>();
     private final CompletableFuture<Integer> ended = new CompletableFuture<>();
     private volatile String lastError = "";
     private volatile Supplier<String> loggedError = () -> "";
 
-    private Component(CommandLines.Line line, Path logs) {
+    private Component(CommandLines.Line line, Path logs, Consumer<String> warnings) {
+        this.warnings = warnings;
         this.line = line;
         this.logs = new Logs(logs);
     }
@@ -35,7 +38,17 @@ public final class Component {
     /** Starts a program, which logs to {@code <component>.log} in {@code logs}. */
     public static Component start(
             CommandLines.Line line, Program program, Path logs, ServerTime time) {
-        Component component = new Component(line, logs);
+        return start(line, program, logs, time, _ -> {});
+    }
+
+    /** Also passes on the program's warnings about its flags. */
+    public static Component start(
+            CommandLines.Line line,
+            Program program,
+            Path logs,
+            ServerTime time,
+            Consumer<String> warnings) {
+        Component component = new Component(line, logs, warnings);
         Thread.ofPlatform()
                 .name(line.component())
                 .daemon()
@@ -58,7 +71,9 @@ public final class Component {
         try (PrintStream out = new PrintStream(words, true, StandardCharsets.UTF_8)) {
             try {
                 int status =
-                        program.run(new Invocation(line.args(), line.env(), out, out, stop, time));
+                        program.run(
+                                new Invocation(
+                                        line.args(), line.env(), out, out, stop, time, warnings));
                 lastError = status == 0 && stop.isDone() ? "" : words.text();
                 return status;
             } catch (Exception | Error e) {

@@ -51,7 +51,8 @@ record Contained(Program program, ContainerRun container) implements Program {
                                     out,
                                     out,
                                     given.stop(),
-                                    given.time()));
+                                    given.time(),
+                                    given.warnings()));
             container.exit(status, given.stop().isDone());
             return status;
         } catch (Exception | Error e) {

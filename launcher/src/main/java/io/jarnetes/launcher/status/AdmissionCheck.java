@@ -17,13 +17,14 @@ final class AdmissionCheck {
 
     private static final String GROUP = "/apis/admissionregistration.k8s.io/v1/";
     private static final String MUTATING = GROUP + "mutatingwebhookconfigurations";
+    private static final String MUTATING_BINDINGS = GROUP + "mutatingadmissionpolicybindings";
     private static final String VALIDATING = GROUP + "validatingwebhookconfigurations";
 
     static final List<String> PATHS =
             List.of(
                     MUTATING,
                     VALIDATING,
-                    GROUP + "mutatingadmissionpolicybindings",
+                    MUTATING_BINDINGS,
                     GROUP + "validatingadmissionpolicybindings");
 
     private final Evidence seen;
@@ -43,6 +44,12 @@ final class AdmissionCheck {
                 }
             }
         }
+    }
+
+    /** The argument for {@code kubectl get}. Emulated versions lack the policies. */
+    static String mutatingResources(Evidence seen) {
+        boolean served = seen.survey().get(MUTATING_BINDINGS).code() != 404;
+        return "mutatingwebhookconfigurations" + (served ? ",mutatingadmissionpolicies" : "");
     }
 
     void tryWrites() {

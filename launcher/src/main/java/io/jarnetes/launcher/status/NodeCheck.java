@@ -52,9 +52,7 @@ record NodeCheck(Evidence seen, Findings found) {
                             PENDING,
                             List.of(
                                     seen.cures()
-                                            .kubectl(
-                                                    "get",
-                                                    "mutatingwebhookconfigurations,mutatingadmissionpolicies"),
+                                            .kubectl("get", AdmissionCheck.mutatingResources(seen)),
                                     seen.cures().kubectl("describe", "namespace", "default"))));
         } else if (open > 0) {
             checkCapacity(open);

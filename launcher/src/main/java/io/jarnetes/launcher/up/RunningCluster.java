@@ -39,8 +39,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -67,6 +69,7 @@ public final class RunningCluster implements AutoCloseable {
     private final ServerTime time = new ServerTime();
     private final Overrides overrides = new Overrides();
     private final List<Program> running = new CopyOnWriteArrayList<>();
+    private final Set<String> warned = ConcurrentHashMap.newKeySet();
     private final DockerWorkers workers;
     private final Components components;
     private final Switches switches;
@@ -202,9 +205,17 @@ public final class RunningCluster implements AutoCloseable {
                         starts.launching(line, started),
                         wrap.apply(started),
                         directory.logs(),
-                        time);
+                        time,
+                        sentence -> warn(line.program() + ": " + sentence));
         component.ended().whenComplete((_, _) -> running.remove(started));
         return component;
+    }
+
+    /** Prints each warning once, although every member and every restart repeats it. */
+    private void warn(String sentence) {
+        if (warned.add(sentence)) {
+            progress.notice("Warning: " + sentence);
+        }
     }
 
     private void publishEndpoints() {

@@ -1,9 +1,11 @@
 package io.jarnetes.base;
 
+import io.jarnetes.base.log.Log;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * How a {@link Program} was called.
@@ -14,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
  * @param err standard error
  * @param stop completes when the program is to stop in order (SIGTERM, SIGINT, or its owner)
  * @param time shared by all programs of a control plane in one process
+ * @param warnings shows a sentence to a user who doesn't see the program's log
  */
 public record Invocation(
         List<String> args,
@@ -21,7 +24,8 @@ public record Invocation(
         PrintStream out,
         PrintStream err,
         CompletableFuture<Void> stop,
-        ServerTime time) {
+        ServerTime time,
+        Consumer<String> warnings) {
 
     public Invocation {
         args = List.copyOf(args);
@@ -36,5 +40,24 @@ public record Invocation(
             PrintStream err,
             CompletableFuture<Void> stop) {
         this(args, env, out, err, stop, new ServerTime());
+    }
+
+    /** For a program whose user sees its log. */
+    public Invocation(
+            List<String> args,
+            Map<String, String> env,
+            PrintStream out,
+            PrintStream err,
+            CompletableFuture<Void> stop,
+            ServerTime time) {
+        this(args, env, out, err, stop, time, _ -> {});
+    }
+
+    /** Warns of the program's flags, both in its log and in the output of {@code up}. */
+    public void warn(Log log, List<String> sentences) {
+        for (String sentence : sentences) {
+            log.warn(sentence);
+            warnings.accept(sentence);
+        }
     }
 }

@@ -120,6 +120,11 @@ public record Resource(
         return new Resource("apps", "v1", plural, kind, true);
     }
 
+    /** Whether a server may lack this resource, because it emulates an older version. */
+    public boolean optional() {
+        return group.equals("resource.k8s.io") || equals(VOLUME_ATTRIBUTES_CLASSES);
+    }
+
     /** {@code v1} or {@code apps/v1}. */
     public String apiVersion() {
         return group.isEmpty() ? version : group + "/" + version;

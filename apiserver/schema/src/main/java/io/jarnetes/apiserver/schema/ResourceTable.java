@@ -1,14 +1,13 @@
 package io.jarnetes.apiserver.schema;
 
+import io.jarnetes.base.compatibility.EffectiveVersion;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -17,12 +16,19 @@ import org.jspecify.annotations.Nullable;
  * versions in order of preference, resources by name.
  */
 public final class ResourceTable {
+    private static final ResourceTableReader.Contents FILE = ResourceTableReader.builtIn();
+    private static final ResourceTable KNOWN =
+            new ResourceTable(FILE.groups(), FILE.definitions(), EffectiveVersion.DEFAULT);
+
     private final List<ApiGroup> groups;
     private final List<ResourceDefinition> all;
+    private final EffectiveVersion release;
     private final Map<GroupVersion, Map<String, ResourceDefinition>> byPlural = new HashMap<>();
     private final Map<GroupVersionKind, ResourceDefinition> byKind = new HashMap<>();
 
-    private ResourceTable(List<ApiGroup> groups, List<ResourceDefinition> all) {
+    private ResourceTable(
+            List<ApiGroup> groups, List<ResourceDefinition> all, EffectiveVersion release) {
+        this.release = release;
         this.groups = List.copyOf(groups);
         this.all = List.copyOf(all);
         for (ResourceDefinition definition : all) {
@@ -34,18 +40,33 @@ public final class ResourceTable {
 
     /** Every built-in resource, those of versions that are off by default included. */
     public static ResourceTable known() {
-        ResourceTableReader.Contents contents = ResourceTableReader.builtIn();
-        return new ResourceTable(contents.groups(), contents.definitions());
+        return KNOWN;
+    }
+
+    /** The minor version of Kubernetes that introduced a built-in resource; 0 if 1.33 has it. */
+    public static int introduced(ResourceDefinition resource) {
+        return FILE.introduced().getOrDefault(resource.gvk(), 0);
     }
 
     /** The built-in resources that are served without {@code --runtime-config}. */
     public static ResourceTable builtIn() {
-        Set<GroupVersion> served = new HashSet<>();
-        ResourceTable known = known();
-        known.all.stream()
-                .filter(ResourceDefinition::served)
-                .forEach(d -> served.add(d.groupVersion()));
-        return known.only(served::contains);
+        return KNOWN.select(ResourceDefinition::served);
+    }
+
+    /** The release of Kubernetes whose API this table describes. */
+    public EffectiveVersion release() {
+        return release;
+    }
+
+    public ResourceTable withRelease(EffectiveVersion emulated) {
+        return new ResourceTable(groups, all, emulated);
+    }
+
+    /** This table with only the wanted resources, and their groups and versions. */
+    public ResourceTable select(Predicate<ResourceDefinition> wanted) {
+        ResourceTable chosen =
+                new ResourceTable(groups, all.stream().filter(wanted).toList(), release);
+        return chosen.only(chosen::has);
     }
 
     /** This table with only the wanted versions; groups that have none of them are left out. */
@@ -61,7 +82,7 @@ public final class ResourceTable {
             }
         }
         return new ResourceTable(
-                kept, all.stream().filter(d -> wanted.test(d.groupVersion())).toList());
+                kept, all.stream().filter(d -> wanted.test(d.groupVersion())).toList(), release);
     }
 
     /**
@@ -85,7 +106,7 @@ public final class ResourceTable {
                         .thenComparingInt(ApiGroup::priorityMinimum)
                         .reversed()
                         .thenComparing(ApiGroup::name);
-        return new ResourceTable(merged.values().stream().sorted(order).toList(), joined);
+        return new ResourceTable(merged.values().stream().sorted(order).toList(), joined, release);
     }
 
     private static ApiGroup join(ApiGroup here, ApiGroup more) {

@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,11 +24,15 @@ final class ResourceTableReader {
 
     private final List<ResourceDefinition> definitions = new ArrayList<>();
     private final Map<String, ApiGroup> groups = new LinkedHashMap<>();
+    private final Map<GroupVersionKind, Integer> introduced = new HashMap<>();
     private GroupVersion current = new GroupVersion("", "");
     private boolean served;
 
     /** What the file holds, in its order. */
-    record Contents(List<ApiGroup> groups, List<ResourceDefinition> definitions) {}
+    record Contents(
+            List<ApiGroup> groups,
+            List<ResourceDefinition> definitions,
+            Map<GroupVersionKind, Integer> introduced) {}
 
     static Contents builtIn() {
         try (InputStream in = ResourceTableReader.class.getResourceAsStream(RESOURCE)) {
@@ -36,7 +41,10 @@ final class ResourceTableReader {
             }
             ResourceTableReader reader = new ResourceTableReader();
             new BufferedReader(new InputStreamReader(in, UTF_8)).lines().forEach(reader::line);
-            return new Contents(List.copyOf(reader.groups.values()), reader.definitions);
+            return new Contents(
+                    List.copyOf(reader.groups.values()),
+                    List.copyOf(reader.definitions),
+                    Map.copyOf(reader.introduced));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + RESOURCE, e);
         }
@@ -67,6 +75,9 @@ final class ResourceTableReader {
 
     private ResourceDefinition resource(String[] column) {
         String kind = column[1];
+        if (column.length > 9) {
+            introduced.put(current.kind(kind), Integer.parseInt(column[9]));
+        }
         String prefix =
                 switch (column[7]) {
                     case "" -> column[0];

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server;
 
+import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.server.admission.Catalog;
 import io.jarnetes.apiserver.server.admission.policies.Policies;
 import io.jarnetes.apiserver.server.admission.webhooks.Webhooks;
@@ -18,6 +19,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -76,7 +78,11 @@ final class Followers implements AutoCloseable {
     }
 
     private void add(String group, String resource, Informer.Sink sink) {
-        followers.add(new Follower(group, resource, sink));
+        if (registry.find(new GroupResource(group, resource), "").isPresent()) {
+            followers.add(new Follower(group, resource, sink));
+        } else {
+            sink.replace(Map.of());
+        }
     }
 
     /** Starts all informers; completes when each has delivered the existing objects. */

@@ -142,9 +142,7 @@ public final class KubeApiserver implements Program {
                     "AnonymousAuth is not allowed with the AlwaysAllow authorizer. Resetting"
                             + " AnonymousAuth to false. You should use a different authorizer");
         }
-        if (!flags.withoutEffect().isEmpty()) {
-            log.info("These flags have no effect", "flags", flags.withoutEffect());
-        }
+        invocation.warn(log, flags.warnings());
         log.info("Version: " + ServerVersion.GIT_VERSION);
         try (ApiServer server =
                 start(

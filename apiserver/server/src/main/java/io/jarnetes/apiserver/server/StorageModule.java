@@ -14,6 +14,7 @@ import io.jarnetes.apiserver.server.health.EtcdProbe;
 import io.jarnetes.apiserver.server.health.EtcdProbes;
 import io.jarnetes.apiserver.server.http.Loops;
 import io.jarnetes.apiserver.server.options.ApiServerConfig;
+import io.jarnetes.apiserver.server.options.RuntimeConfig;
 import io.jarnetes.apiserver.server.registry.Environment;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.Served;
@@ -117,7 +118,7 @@ interface StorageModule {
     @Provides
     @Singleton
     static ResourceTable table(ApiServerConfig config) {
-        return RuntimeConfig.served(config.runtimeConfig());
+        return config.runtimeConfig().served();
     }
 
     @Provides
@@ -166,9 +167,9 @@ interface StorageModule {
             TreeCodec codec) {
         ApiServerConfig.Network network = config.network();
         return BuiltInRegistry.create(
-                table,
+                RuntimeConfig.stored(table),
                 storage,
-                environment,
+                environment.with(table.release()),
                 converter,
                 config.etcd().eventTtl().toSeconds(),
                 new ServiceSettings(

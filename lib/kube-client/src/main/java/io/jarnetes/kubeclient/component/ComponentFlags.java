@@ -2,9 +2,12 @@ package io.jarnetes.kubeclient.component;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.KubernetesBuild;
+import io.jarnetes.base.compatibility.EffectiveVersion;
+import io.jarnetes.base.compatibility.VersionFlags;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.FlagUsage;
 import io.jarnetes.base.flags.Flags;
+import io.jarnetes.base.flags.IgnoredFlags;
 import io.jarnetes.base.log.KlogLog;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.tls.ProtocolFlags;
@@ -21,7 +24,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -42,9 +44,11 @@ public final class ComponentFlags {
     public static final String VERSION = KubernetesBuild.VERSION;
 
     private static final int COLUMNS = 100;
+    private static final List<String> VERSION_FLAGS =
+            List.of(VersionFlags.EMULATED, VersionFlags.MIN_COMPATIBILITY, VersionFlags.GATES);
 
     private final String program;
-    private final SortedSet<String> ignored = new TreeSet<>();
+    private final SortedSet<String> ignored = new TreeSet<>(VERSION_FLAGS);
     private final Map<String, List<Flag<?>>> groups = new LinkedHashMap<>();
     private final Flags flags = new Flags(FlagSyntax.RELAXED_PFLAG);
     private final Flag<String> kubeconfig = string("kubeconfig", "", "Path to kubeconfig file");
@@ -64,6 +68,7 @@ public final class ComponentFlags {
             string("tls-private-key-file", "", "Private key for --tls-cert-file");
     private final ProtocolFlags protocol = new ProtocolFlags(flags);
     private final DelegationFlags delegation = new DelegationFlags(flags);
+    private final VersionFlags versions = new VersionFlags(flags);
     private final ElectionFlags election;
     private final Flag<String> format =
             string("logging-format", "text", "Sets the log format: json or text");
@@ -96,55 +101,38 @@ public final class ComponentFlags {
     }
 
     private void withoutEffect() {
-        ignoreStrings(
+        ignore(
                 "requestheader-client-ca-file",
                 "cert-dir",
                 "tls-curve-preferences",
                 "tls-sni-cert-key",
                 "requestheader-allowed-names",
-                "requestheader-extra-headers-prefix",
-                "requestheader-group-headers",
+                "requestheader-extra-headers-prefix=x-remote-extra-",
+                "requestheader-group-headers=x-remote-group",
                 "requestheader-uid-headers",
-                "requestheader-username-headers",
-                "kube-api-content-type",
-                "kube-api-qps",
-                "kube-api-burst",
-                "http2-max-streams-per-connection",
-                "feature-gates",
-                "emulated-version",
-                "min-compatibility-version",
+                "requestheader-username-headers=x-remote-user",
+                "kube-api-content-type=application/vnd.kubernetes.protobuf",
+                "http2-max-streams-per-connection=0",
                 "allow-metric-labels",
                 "allow-metric-labels-manifest",
                 "disabled-metrics",
                 "show-hidden-metrics-for-version",
-                "log-flush-frequency",
-                "log-json-info-buffer-size",
-                "log-text-info-buffer-size",
-                "vmodule");
-        ignoreBooleans(
-                "authentication-tolerate-lookup-failure",
-                "contention-profiling",
-                "profiling",
-                "disable-http2-serving",
-                "permit-address-sharing",
-                "permit-port-sharing",
-                "log-json-split-stream",
-                "log-text-split-stream");
+                "log-flush-frequency=5s",
+                "log-json-info-buffer-size=0",
+                "log-text-info-buffer-size=0",
+                "vmodule",
+                "profiling=true",
+                "disable-http2-serving=false",
+                "permit-address-sharing=false",
+                "permit-port-sharing=false",
+                "log-json-split-stream=false",
+                "log-text-split-stream=false");
     }
 
-    /** Accepts these flags of upstream and ignores them. */
-    public void ignoreStrings(String... names) {
-        for (String name : names) {
-            ignored.add(name);
-            flags.string(name, "", "");
-        }
-    }
-
-    /** Accepts these boolean flags of upstream and ignores them. */
-    public void ignoreBooleans(String... names) {
-        for (String name : names) {
-            ignored.add(name);
-            flags.bool(name, false, "");
+    /** Accepts and ignores flags of upstream, written as for {@link IgnoredFlags#declare}. */
+    public void ignore(String... settings) {
+        for (String setting : settings) {
+            ignored.add(IgnoredFlags.declare(flags, setting).name());
         }
     }
 
@@ -228,7 +216,7 @@ public final class ComponentFlags {
         return text.append(line).append('\n').toString();
     }
 
-    /** Opens the log, and notes in it which of the given flags have no effect. */
+    /** Opens the log, and warns of the given flags that have no effect. */
     public KlogLog log(Invocation invocation) {
         boolean json = format.get().equals("json");
         KlogLog log =
@@ -237,14 +225,32 @@ public final class ComponentFlags {
                         json,
                         verbosity.get(),
                         program + ".java:1");
-        List<String> idle =
-                ignored.stream()
-                        .filter(name -> Objects.requireNonNull(flags.find(name)).changed())
-                        .toList();
-        if (!idle.isEmpty()) {
-            log.info("These flags have no effect", "flags", idle);
-        }
+        invocation.warn(log, warnings());
         return log;
+    }
+
+    List<String> warnings() {
+        List<String> plain = new ArrayList<>(ignored);
+        plain.removeAll(VERSION_FLAGS);
+        List<String> warnings = new ArrayList<>(IgnoredFlags.warnings(flags, plain));
+        VersionFlags.Result given = versions.read();
+        EffectiveVersion effective = given.version();
+        if (effective.isOlder()) {
+            warnings.add(
+                    IgnoredFlags.warning(VersionFlags.EMULATED, effective.text())
+                            + ": only kube-apiserver emulates versions");
+        }
+        if (effective.minCompatibility() != effective.emulated() - 1) {
+            warnings.add(
+                    IgnoredFlags.warning(
+                            VersionFlags.MIN_COMPATIBILITY, "1." + effective.minCompatibility()));
+        }
+        warnings.addAll(given.warnings());
+        // Earlier releases accepted any gates here, so they must still start.
+        for (String error : given.gateErrors()) {
+            warnings.add("upstream would refuse --feature-gates: " + error);
+        }
+        return warnings;
     }
 
     /**

@@ -124,7 +124,12 @@ final class Reflector implements Runnable, AutoCloseable {
                         return;
                     }
                     failing = true;
-                    report(e, backoff);
+                    if (e.code() == 404 && resource.optional()) {
+                        // Nobody must wait for it, but a restarted server may serve it.
+                        sink.replace(List.of());
+                    } else {
+                        report(e, backoff);
+                    }
                     if (e.code() != 0 && !e.tooManyRequests()) {
                         version = "";
                     }

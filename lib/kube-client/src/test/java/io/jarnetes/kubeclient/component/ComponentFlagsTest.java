@@ -127,4 +127,27 @@ class ComponentFlagsTest {
             }
         }
     }
+
+    @Test
+    void ignoredValuesGetAWarningUnlessTheyAreTheDefault() throws FlagException {
+        assertThat(
+                        parse(
+                                        "--profiling",
+                                        "--requestheader-group-headers=X-Remote-Group",
+                                        "--emulated-version=1.36",
+                                        "--feature-gates=WatchList=true")
+                                .warnings())
+                .isEmpty();
+        assertThat(
+                        parse(
+                                        "--cert-dir=x",
+                                        "--emulated-version=1.35",
+                                        "--feature-gates=WatchList=false,Foo=true")
+                                .warnings())
+                .containsExactly(
+                        "--cert-dir=x has no effect in Jarnetes",
+                        "--emulated-version=1.35 has no effect in Jarnetes: only kube-apiserver emulates versions",
+                        "--feature-gates=WatchList=false has no effect in Jarnetes",
+                        "upstream would refuse --feature-gates: unrecognized feature gate: Foo");
+    }
 }

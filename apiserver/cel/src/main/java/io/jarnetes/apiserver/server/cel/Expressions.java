@@ -20,13 +20,17 @@ public final class Expressions {
 
     private final Checker checker;
 
-    private Expressions(Checker checker) {
+    /** The libraries of this minor version are allowed despite {@link NewExpressions}. */
+    private final int leastMinor;
+
+    private Expressions(Checker checker, int leastMinor) {
+        this.leastMinor = leastMinor;
         this.checker = checker;
     }
 
     /** For expressions that may use these variables. */
     public static Expressions over(Map<String, DeclaredType> variables) {
-        return new Expressions(Language.CHECKER.with(variables, List.of()));
+        return new Expressions(Language.CHECKER.with(variables, List.of()), 0);
     }
 
     /**
@@ -36,17 +40,27 @@ public final class Expressions {
      *     oldSelf.?spec}
      */
     public static Expressions over(Map<String, DeclaredType> variables, String optional) {
-        return new Expressions(Language.CHECKER.with(variables, List.of(optional)));
+        return new Expressions(Language.CHECKER.with(variables, List.of(optional)), 0);
     }
 
     /** A copy whose expressions may create patches: {@code Object{}} and {@code JSONPatch{}}. */
     public Expressions withPatches() {
-        return new Expressions(checker.withPatches());
+        return new Expressions(checker.withPatches(), leastMinor);
     }
 
     /** A copy whose expressions may name values with {@code cel.bind}. */
     public Expressions withBindings() {
-        return new Expressions(checker.withBindings());
+        return new Expressions(checker.withBindings(), leastMinor);
+    }
+
+    /** A copy that has {@code semver} in every emulated version, as selectors of devices do. */
+    public Expressions withSemver() {
+        return new Expressions(checker, Functions.SEMVER_SINCE);
+    }
+
+    /** A copy that has all libraries, even while a write is validated. */
+    public Expressions stored() {
+        return new Expressions(checker, Functions.ALL_SINCE);
     }
 
     /**
@@ -56,7 +70,7 @@ public final class Expressions {
      */
     public Checked check(String text) throws ExpressionException {
         try {
-            return checker.check(text);
+            return checker.check(text, Math.max(leastMinor, NewExpressions.minorFor(text)));
         } catch (CompilationException e) {
             throw new ExpressionException(ExpressionException.Kind.COMPILATION, e.getMessage());
         }

@@ -11,8 +11,6 @@ import java.util.List;
 /** The OpenAPI documents of what is served. They are brought up to date when somebody asks. */
 final class CustomOpenApi {
 
-    private static final String VERSION = "1.36";
-
     /**
      * @param table identifies the snapshot that the documents describe
      */
@@ -26,8 +24,8 @@ final class CustomOpenApi {
         this.newest =
                 new Documents(
                         builtIn,
-                        new OpenApiV2(schema, builtIn, VERSION),
-                        new OpenApiV3(schema, builtIn, VERSION));
+                        new OpenApiV2(schema, builtIn, builtIn.release().text()),
+                        new OpenApiV3(schema, builtIn, builtIn.release().text()));
     }
 
     OpenApiV2 v2(ServedKinds served) {

@@ -192,7 +192,7 @@ public final class ResourceHandler implements ApiHandler {
             shown = withKind(definition, kind);
         }
         boolean elsewhere = !kind.equals(definition.gvk());
-        GroupVersionKind hub = elsewhere ? kind : BuiltInRegistry.hubOf(served.table(), definition);
+        GroupVersionKind hub = elsewhere ? kind : BuiltInRegistry.hubOf(definition);
         Versions versions = new Versions(codec, converter, hub, shown);
         Encoder encoder =
                 new Encoder(

@@ -1,7 +1,6 @@
 package io.jarnetes.apiserver.server.options;
 
 import io.jarnetes.base.flags.Flag;
-import java.util.List;
 import java.util.Set;
 
 /**
@@ -16,8 +15,6 @@ final class AbsentFlags {
 
     /** Whether the flag was given with a value that turns a missing feature on. */
     static boolean isAskedFor(Flag<?> flag) {
-        Object value = flag.get();
-        List<?> words = value instanceof List<?> list ? list : List.of(value);
-        return flag.changed() && !words.stream().map(String::valueOf).allMatch(OFF::contains);
+        return !OFF.contains(String.valueOf(flag.get()));
     }
 }

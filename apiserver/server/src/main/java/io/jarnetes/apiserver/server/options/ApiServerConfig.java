@@ -15,7 +15,6 @@ import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param authorization how permissions are decided
  * @param admission the plugins and their settings
  * @param network addresses and ports of Services
- * @param runtimeConfig {@code --runtime-config}: {@code group/version=true}, {@code api/all=true}
+ * @param runtimeConfig the emulated version, and the served resources
  * @param requests limits and time-outs
  * @param audit which requests are recorded
  * @param kubelets how nodes are called
@@ -44,16 +43,12 @@ public record ApiServerConfig(
         Authorization authorization,
         Admission admission,
         Network network,
-        Map<String, String> runtimeConfig,
+        RuntimeConfig runtimeConfig,
         Requests requests,
         Audit audit,
         KubeletConfig kubelets,
         ComponentPorts components,
         Overrides overrides) {
-
-    public ApiServerConfig {
-        runtimeConfig = Map.copyOf(runtimeConfig);
-    }
 
     /** The same configuration, with the parts that come from {@code up} instead of flags. */
     public ApiServerConfig within(ComponentPorts others, Overrides ofTests) {

@@ -5,9 +5,13 @@ import io.jarnetes.apiserver.server.errors.Aggregate;
 import io.jarnetes.apiserver.server.health.ComponentPorts;
 import io.jarnetes.apiserver.server.http.HttpServer;
 import io.jarnetes.apiserver.server.overrides.Overrides;
+import io.jarnetes.base.ResourceLines;
+import io.jarnetes.base.compatibility.EffectiveVersion;
+import io.jarnetes.base.compatibility.VersionFlags;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.FlagUsage;
 import io.jarnetes.base.flags.Flags;
+import io.jarnetes.base.flags.IgnoredFlags;
 import io.jarnetes.text.flags.FlagException;
 import io.jarnetes.text.flags.FlagSyntax;
 import java.net.InetAddress;
@@ -16,7 +20,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** {@code kube-apiserver}'s flags, and the configuration that they make. */
 public final class ApiServerFlags {
@@ -29,7 +32,7 @@ public final class ApiServerFlags {
     /** Flags of missing features, each with the message for those who set it. */
     private final Map<Flag<?>, String> absent = new LinkedHashMap<>();
 
-    private final List<Flag<?>> idle = new ArrayList<>();
+    private final List<String> idle = new ArrayList<>();
 
     private final Flag<String> bindAddress = flags.string("bind-address", "0.0.0.0", "");
     private final Flag<Integer> securePort = flags.integer("secure-port", 6443, "");
@@ -76,7 +79,11 @@ public final class ApiServerFlags {
     private final Flag<Boolean> plainLoopback = flags.bool("permit-plain-loopback", false, "");
     private final Flag<String> endpointReconciler =
             flags.string("endpoint-reconciler-type", "lease", "");
-    private final Flag<List<String>> featureGates = list("feature-gates");
+    private final VersionFlags versions = new VersionFlags(flags);
+    private final Flag<Boolean> laterVersions =
+            flags.bool("emulation-forward-compatible", false, "");
+    private final Flag<Boolean> laterIfNamed =
+            flags.bool("runtime-config-emulation-forward-compatible", false, "");
 
     private final Flag<Integer> verbosity = flags.integer("v", 0, "");
     private final Flag<String> loggingFormat = flags.string("logging-format", "text", "");
@@ -86,7 +93,7 @@ public final class ApiServerFlags {
     public ApiServerFlags() {
         flags.shorthand('v', verbosity);
         flags.shorthand('h', help);
-        Lines.of("flags.txt").forEach(this::other);
+        ResourceLines.of(ApiServerFlags.class, "flags.txt").forEach(this::other);
     }
 
     private Flag<List<String>> list(String name) {
@@ -94,24 +101,38 @@ public final class ApiServerFlags {
     }
 
     private void other(String line) {
-        String[] words = line.split(" ", 4);
-        Flag<?> flag =
-                words[1].equals("bool")
-                        ? flags.bool(words[0], false, "")
-                        : flags.stringArray(words[0], List.of(), "");
-        if (words[2].equals("absent")) {
-            absent.put(flag, words[3]);
+        String[] words = line.split(" ", 2);
+        Flag<?> flag = IgnoredFlags.declare(flags, words[0]);
+        if (words.length > 1) {
+            absent.put(flag, words[1]);
         } else {
-            idle.add(flag);
+            idle.add(flag.name());
         }
     }
 
-    /** The names of the given flags that have no effect. */
-    public List<String> withoutEffect() {
-        return Stream.concat(idle.stream(), Stream.of(featureGates))
-                .filter(Flag::changed)
-                .map(Flag::name)
-                .toList();
+    /** A sentence for each given flag that does less here than in upstream. */
+    public List<String> warnings() {
+        VersionFlags.Result given = versions.read();
+        List<String> warnings = new ArrayList<>(given.warnings());
+        if (given.version().isOlder()) {
+            warnings.add(
+                    "--emulated-version=%s changes only the served resources, /version and CEL's libraries; fields, validation, default roles and controllers stay those of %s"
+                            .formatted(given.version().text(), EffectiveVersion.DEFAULT.text()));
+        }
+        warnings.addAll(runtimeConfig().warnings());
+        warnings.addAll(IgnoredFlags.warnings(flags, idle));
+        if (endpointReconciler.get().equals("master-count")) {
+            warnings.add(IgnoredFlags.warning(endpointReconciler.name(), endpointReconciler.get()));
+        }
+        return warnings;
+    }
+
+    private RuntimeConfig runtimeConfig() {
+        return new RuntimeConfig(
+                runtimeConfig.get(),
+                versions.read().version(),
+                laterVersions.get(),
+                laterIfNamed.get());
     }
 
     /**
@@ -146,7 +167,7 @@ public final class ApiServerFlags {
     /** The help text with all flags. */
     public String usage() {
         Map<String, String> texts = new HashMap<>();
-        for (String line : Lines.of("usage.txt")) {
+        for (String line : ResourceLines.of(ApiServerFlags.class, "usage.txt")) {
             int space = line.indexOf(' ');
             texts.put(line.substring(0, space), line.substring(space + 1));
         }
@@ -207,7 +228,7 @@ public final class ApiServerFlags {
                         allowPrivileged.get(),
                         !endpointReconciler.get().equals("none"),
                         kubernetesNodePort.get()),
-                runtimeConfig.get(),
+                runtimeConfig(),
                 requests.config(),
                 audit.config(),
                 kubelets.config(),
@@ -253,7 +274,7 @@ public final class ApiServerFlags {
         audit.check(errors);
         tls.check(errors);
         kubelets.check(errors);
-        FeatureGates.check(featureGates.get(), errors);
+        errors.addAll(versions.read().gateErrors());
         if (maxStreams.get() < 0) {
             errors.add("--http2-max-streams-per-connection can not be negative value");
         }

@@ -116,7 +116,7 @@ final class FrozenResources implements ServedResources, ServedResources.Snapshot
 
     FrozenStore store(ResourceDefinition resource) {
         GroupResource name = new GroupResource(resource.group(), resource.plural());
-        GroupVersionKind hub = BuiltInRegistry.hubOf(builtIn, resource);
+        GroupVersionKind hub = BuiltInRegistry.hubOf(resource);
         VersionConverter versions =
                 resource.custom() ? (object, _) -> customs.show(resource, object) : converter;
         StorageCodec storage =

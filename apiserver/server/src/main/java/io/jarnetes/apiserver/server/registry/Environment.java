@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.registry;
 
 import io.jarnetes.apiserver.schema.defaults.Defaulting;
+import io.jarnetes.base.compatibility.EffectiveVersion;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -11,14 +12,28 @@ import java.util.random.RandomGenerator;
  * The environment that all stores share.
  *
  * @param random makes UIDs and name suffixes; must be safe for all threads
+ * @param version limits the libraries of new CEL expressions
  */
 public record Environment(
-        Clock clock, RandomGenerator random, Defaulting defaulting, FieldManager fieldManager) {
+        Clock clock,
+        RandomGenerator random,
+        Defaulting defaulting,
+        FieldManager fieldManager,
+        EffectiveVersion version) {
 
     private static final long VERSION_MASK = 0xffffffffffff0fffL;
     private static final long VERSION_4 = 0x4000L;
     private static final long VARIANT_MASK = 0x3fffffffffffffffL;
     private static final long VARIANT = 0x8000000000000000L;
+
+    public Environment(
+            Clock clock, RandomGenerator random, Defaulting defaulting, FieldManager fieldManager) {
+        this(clock, random, defaulting, fieldManager, EffectiveVersion.DEFAULT);
+    }
+
+    public Environment with(EffectiveVersion other) {
+        return new Environment(clock, random, defaulting, fieldManager, other);
+    }
 
     public Names names() {
         return new Names(random);

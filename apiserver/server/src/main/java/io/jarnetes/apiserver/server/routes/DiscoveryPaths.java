@@ -14,6 +14,7 @@ import io.jarnetes.apiserver.server.http.answers.Answers;
 import io.jarnetes.apiserver.server.http.answers.Documents;
 import io.jarnetes.apiserver.server.http.answers.PathMux;
 import io.jarnetes.apiserver.server.registry.ServedResources;
+import io.jarnetes.base.compatibility.EffectiveVersion;
 import jakarta.inject.Inject;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -62,6 +63,10 @@ final class DiscoveryPaths {
         this.address = address;
         this.documents = documents;
         this.topWarning = topWarning;
+    }
+
+    EffectiveVersion release() {
+        return builtIn.release();
     }
 
     void install(PathMux mux) {

@@ -10,6 +10,7 @@ import io.jarnetes.apiserver.server.http.answers.Documents;
 import io.jarnetes.apiserver.server.http.answers.PathMux;
 import io.jarnetes.apiserver.server.openapi.OpenApiDocuments;
 import io.jarnetes.apiserver.server.registry.ServedResources;
+import io.jarnetes.base.compatibility.EffectiveVersion;
 import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.kubemodel.Trees;
 import jakarta.inject.Inject;
@@ -39,8 +40,7 @@ public final class NonResourcePaths {
             OpenApiPaths openApi,
             Metrics metrics) {
         health.install(mux);
-        mux.handle("/version", NonResourcePaths::version);
-        mux.handle("/version/", NonResourcePaths::version);
+        installVersion(mux, discovery.release());
         mux.handle("/metrics", (q, r) -> metrics(r, metrics));
         mux.handle("/metrics/slis", (q, r) -> metrics(r, new Metrics()));
         issuer.install(mux);
@@ -60,8 +60,7 @@ public final class NonResourcePaths {
             PublicAddress address,
             Documents documents) {
         PathMux mux = new PathMux();
-        mux.handle("/version", NonResourcePaths::version);
-        mux.handle("/version/", NonResourcePaths::version);
+        installVersion(mux, builtIn.release());
         OtherServers none = new OtherServers() {};
         new DiscoveryPaths(
                         builtIn,
@@ -79,8 +78,15 @@ public final class NonResourcePaths {
         return mux;
     }
 
+    private static void installVersion(PathMux mux, EffectiveVersion version) {
+        for (String path : List.of("/version", "/version/")) {
+            mux.handle(path, (request, response) -> version(request, response, version));
+        }
+    }
+
     /** Sends the version as JSON, the only type that upstream has for it. */
-    private static void version(ApiRequest request, ApiResponse response) {
+    private static void version(
+            ApiRequest request, ApiResponse response, EffectiveVersion version) {
         String accept = String.join(",", request.headers().all("Accept"));
         boolean taken =
                 accept.isBlank()
@@ -90,7 +96,7 @@ public final class NonResourcePaths {
         if (!taken) {
             throw ApiException.notAcceptable(List.of("application/json"));
         }
-        json(request, response, ServerVersion.tree(), true);
+        json(request, response, ServerVersion.tree(version), true);
     }
 
     private static void json(

@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.routes;
 
 import io.jarnetes.base.GoPlatform;
 import io.jarnetes.base.KubernetesBuild;
+import io.jarnetes.base.compatibility.EffectiveVersion;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -14,15 +15,15 @@ public final class ServerVersion {
     private ServerVersion() {}
 
     /** {@code /version}, fields in upstream's order. */
-    static ObjectNode tree() {
+    static ObjectNode tree(EffectiveVersion version) {
         return JsonNodeFactory.instance
                 .objectNode()
                 .put("major", KubernetesBuild.MAJOR)
                 .put("minor", KubernetesBuild.MINOR)
                 .put("emulationMajor", "1")
-                .put("emulationMinor", "36")
+                .put("emulationMinor", String.valueOf(version.emulated()))
                 .put("minCompatibilityMajor", "1")
-                .put("minCompatibilityMinor", "35")
+                .put("minCompatibilityMinor", String.valueOf(version.minCompatibility()))
                 .put("gitVersion", GIT_VERSION)
                 .put("gitCommit", "")
                 .put("gitTreeState", KubernetesBuild.TREE_STATE)

@@ -182,11 +182,4 @@ class ApiServerFlagsTest {
                                 .redirects())
                 .isEqualTo(ReverseProxy.Redirects.FORWARD);
     }
-
-    @Test
-    void givenFlagsWithoutEffectAreNamed() throws FlagException {
-        ApiServerFlags flags = new ApiServerFlags();
-        flags.parse(List.of("--profiling=false", "--secure-port=1"));
-        assertThat(flags.withoutEffect()).containsExactly("profiling");
-    }
 }

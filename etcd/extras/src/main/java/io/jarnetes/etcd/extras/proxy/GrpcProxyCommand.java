@@ -3,6 +3,7 @@ package io.jarnetes.etcd.extras.proxy;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
+import io.jarnetes.base.flags.IgnoredFlags;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.log.ZapLog;
 import io.jarnetes.etcd.client.grpc.DialOptions;
@@ -100,6 +101,12 @@ final class GrpcProxyCommand implements ProxyProgram.Command {
     private final Flag<String> leasing =
             flags.string("experimental-leasing-prefix", "", "Not supported yet.");
 
+    private static final List<String> WITHOUT_EFFECT =
+            List.of(
+                    "endpoints-auto-sync-interval",
+                    "enable-pprof",
+                    "experimental-enable-grpc-logging");
+
     GrpcProxyCommand() {
         String idle = "Accepted, without effect.";
         flags.duration("endpoints-auto-sync-interval", Duration.ZERO, idle);
@@ -141,6 +148,7 @@ final class GrpcProxyCommand implements ProxyProgram.Command {
             throw new BootException("etcdclient: no available endpoints");
         }
         tls.warnIfInsecure(log);
+        invocation.warn(log, IgnoredFlags.warnings(flags, WITHOUT_EFFECT));
         Backend own = Backend.of(listen.get());
         Supplier<SslContext> served = tls.served(own);
         boolean secure = tls.isForMembers() || backends.stream().anyMatch(Backend::secure);

@@ -2,12 +2,15 @@ package io.jarnetes.etcd.server.config;
 
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
+import io.jarnetes.base.flags.IgnoredFlags;
 import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
 import io.jarnetes.etcd.server.config.MemberOptions.Feature;
 import io.jarnetes.text.GoStrconv;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -186,6 +189,18 @@ public final class FeatureGates {
                             + " system chooses the local address");
         }
         return features(on);
+    }
+
+    /** Warnings about gates without effect that were turned off. */
+    public static List<String> warnings(String gates, Compatibility version) {
+        List<String> warnings = new ArrayList<>();
+        Map<Gate, Boolean> switched = parse(gates);
+        for (Gate gate : Gate.BETA) {
+            if (gate.isIn(version) && !switched.getOrDefault(gate, true)) {
+                warnings.add(IgnoredFlags.warning(FLAG, gate.gateName() + "=false"));
+            }
+        }
+        return warnings;
     }
 
     private static Set<Feature> features(Set<Gate> on) {

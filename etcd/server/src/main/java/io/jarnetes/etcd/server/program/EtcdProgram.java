@@ -140,7 +140,7 @@ public final class EtcdProgram implements Program {
             return 1;
         }
         try (EtcdLog log = EtcdLog.open(flags.logs, invocation)) {
-            new StartLog(flags, config, log.log()).write();
+            new StartLog(flags, config, log.log()).write(invocation);
             return serve(new Start(config, flags.discovery.service(), log.log()), invocation);
         }
     }

@@ -1,10 +1,13 @@
 package io.jarnetes.etcd.server.program;
 
+import io.jarnetes.base.Invocation;
+import io.jarnetes.base.flags.IgnoredFlags;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.server.apply.Quota;
 import io.jarnetes.etcd.server.boot.DataDirectory;
 import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
+import io.jarnetes.etcd.server.config.FeatureGates;
 import io.jarnetes.etcd.server.config.InitialClusterFlag;
 import io.jarnetes.etcd.server.config.MemberOptions;
 import io.jarnetes.etcd.server.net.Sockets;
@@ -22,6 +25,19 @@ import java.util.Map;
  * names. Tokens and passwords of discovery are left out.
  */
 final class StartLog {
+    private static final List<String> WITHOUT_EFFECT =
+            List.of(
+                    "backend-bbolt-freelist-type",
+                    "discovery-dial-timeout",
+                    "downgrade-check-time",
+                    "enable-pprof",
+                    "experimental-backend-bbolt-freelist-type",
+                    "experimental-downgrade-check-time",
+                    "experimental-txn-mode-write-with-shared-buffer",
+                    "initial-election-tick-advance",
+                    "log-package-levels",
+                    "socket-reuse-address");
+
     private final EtcdFlags flags;
     private final EtcdConfig config;
     private final Log log;
@@ -33,7 +49,11 @@ final class StartLog {
         this.log = log;
     }
 
-    void write() {
+    void write(Invocation invocation) {
+        invocation.warn(log, IgnoredFlags.warnings(flags.flags, WITHOUT_EFFECT));
+        invocation.warn(
+                log,
+                FeatureGates.warnings(flags.checks.featureGates.get(), config.compatibility()));
         if (config.compatibility() != Compatibility.V3_5) {
             warnOfDeprecated();
         }

@@ -60,6 +60,11 @@ final class ServerPair implements AutoCloseable {
     }
 
     ServerPair() throws IOException, FlagException {
+        this("kube-apiserver.log", new Both<>(List.of(), List.of()));
+    }
+
+    /** A pair for one test, with more flags for each server. */
+    ServerPair(String log, Both<List<String>> more) throws IOException, FlagException {
         Path reports = Files.createDirectories(Path.of("target/comparison"));
         dir = Files.createTempDirectory(reports, "servers");
         etcd = new UpstreamEtcd(dir);
@@ -67,10 +72,10 @@ final class ServerPair implements AutoCloseable {
         upstream =
                 new UpstreamProcess(
                         "kubernetes/usr/bin/kube-apiserver",
-                        arguments(UPSTREAM, port),
-                        reports.resolve("kube-apiserver.log"));
+                        arguments(UPSTREAM, port, more.upstream()),
+                        reports.resolve(log));
         ApiServerFlags flags = new ApiServerFlags();
-        flags.parse(arguments(OURS, 0));
+        flags.parse(arguments(OURS, 0, more.ours()));
         ours = ApiServer.start(flags.config(), Log.none());
         clients =
                 new Both<>(port, ours.address().getPort())
@@ -79,14 +84,16 @@ final class ServerPair implements AutoCloseable {
         await("/api/v1/namespaces/default/services/kubernetes", 200);
     }
 
-    private List<String> arguments(String prefix, int port) throws IOException {
-        return ServedApi.arguments(
-                Files.createDirectory(dir.resolve(prefix.substring(1))),
-                etcd.url(),
-                "--secure-port=" + port,
-                "--etcd-prefix=" + prefix,
-                "--storage-media-type=application/json",
-                "--endpoint-reconciler-type=none");
+    private List<String> arguments(String prefix, int port, List<String> more) throws IOException {
+        List<String> usual =
+                ServedApi.arguments(
+                        Files.createDirectory(dir.resolve(prefix.substring(1))),
+                        etcd.url(),
+                        "--secure-port=" + port,
+                        "--etcd-prefix=" + prefix,
+                        "--storage-media-type=application/json",
+                        "--endpoint-reconciler-type=none");
+        return Stream.concat(usual.stream(), more.stream()).toList();
     }
 
     /** For requests that differ between the servers, such as those with a resourceVersion. */

@@ -2,7 +2,6 @@ package io.jarnetes.apiserver.server.cel.compile;
 
 import dev.cel.checker.CelStandardDeclarations;
 import dev.cel.common.CelAbstractSyntaxTree;
-import dev.cel.common.CelFunctionDecl;
 import dev.cel.common.CelOptions;
 import dev.cel.common.CelSource;
 import dev.cel.common.CelValidationException;
@@ -46,12 +45,12 @@ public final class Checker {
     private final Map<String, DeclaredType> variables;
     private final List<String> optional;
     private final boolean patches;
-    private final List<CelFunctionDecl> functions;
+    private final Functions functions;
     private final Map<Vocabulary, CelCompiler> compilers = new ConcurrentHashMap<>();
 
     private Checker(
             CelCompiler base,
-            List<CelFunctionDecl> functions,
+            Functions functions,
             Map<String, DeclaredType> variables,
             List<String> optional,
             boolean patches) {
@@ -68,11 +67,8 @@ public final class Checker {
                 CelCompilerFactory.standardCelCompilerBuilder()
                         .setOptions(OPTIONS)
                         .setStandardMacros(CelStandardMacro.STANDARD_MACROS)
-                        .addLibraries(
-                                CelExtensions.optional(),
-                                CelExtensions.comprehensions(),
-                                new SortBy());
-        return new Checker(builder.build(), functions.declarations(), Map.of(), List.of(), false);
+                        .addLibraries(CelExtensions.optional(), CelExtensions.comprehensions());
+        return new Checker(builder.build(), functions, Map.of(), List.of(), false);
     }
 
     /**
@@ -103,10 +99,11 @@ public final class Checker {
     /**
      * Checks an expression.
      *
+     * @param minor of the Kubernetes version whose libraries it may use
      * @throws CompilationException with upstream's words
      */
-    public Checked check(String text) throws CompilationException {
-        Vocabulary named = Vocabulary.of(text, functions);
+    public Checked check(String text, int minor) throws CompilationException {
+        Vocabulary named = Vocabulary.of(text, functions.declarations(minor));
         if (compilers.size() > MAX_COMPILERS) {
             compilers.clear();
         }
@@ -140,6 +137,9 @@ public final class Checker {
                                         .includeFunctions(named.standard())
                                         .build())
                         .addFunctionDeclarations(named.own());
+        if (named.own().stream().anyMatch(each -> each.name().equals(SortBy.FUNCTION))) {
+            builder.addLibraries(new SortBy());
+        }
         variables.forEach((name, type) -> {
             CelType known = types.of(type, UNNAMED);
             builder.addVar(name, optional.contains(name) ? OptionalType.create(known) : known);

@@ -4,12 +4,22 @@ import dev.cel.common.CelFunctionDecl;
 import io.jarnetes.apiserver.server.cel.values.EvaluationException;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 
 /** All functions that Kubernetes' expressions can call. */
 public final class Functions {
 
+    public static final int SEMVER_SINCE = 33;
+    private static final int LIST_EXTENSIONS_SINCE = 34;
+
+    /** The minor version of Kubernetes that added the newest library. */
+    public static final int ALL_SINCE = LIST_EXTENSIONS_SINCE;
+
     private final Map<String, List<Overload>> overloads;
-    private final List<CelFunctionDecl> declarations;
+
+    /** By the minor version from which they apply. */
+    private final NavigableMap<Integer, List<CelFunctionDecl>> declarations;
 
     private Functions(Library library) {
         this.overloads = library.overloads();
@@ -28,9 +38,10 @@ public final class Functions {
         Quantities.addTo(library);
         Urls.addTo(library);
         Addresses.addTo(library);
-        Versions.addTo(library);
         NamedFormats.addTo(library);
         AuthorizerFunctions.addTo(library);
+        Versions.addTo(library.since(SEMVER_SINCE));
+        ListFunctions.addExtensionsTo(library.since(LIST_EXTENSIONS_SINCE));
         return new Functions(library);
     }
 
@@ -38,9 +49,9 @@ public final class Functions {
         return new Functions(library);
     }
 
-    /** The functions that the compiler doesn't know by itself. */
-    public List<CelFunctionDecl> declarations() {
-        return declarations;
+    /** The functions of a minor version that the compiler doesn't know by itself. */
+    public List<CelFunctionDecl> declarations(int minor) {
+        return Objects.requireNonNull(declarations.floorEntry(minor)).getValue();
     }
 
     /** The function of a name, for arguments of any types. */

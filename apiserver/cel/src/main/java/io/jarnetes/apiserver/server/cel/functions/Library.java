@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /** Collects functions while a library is put together. */
 final class Library {
@@ -29,6 +31,8 @@ final class Library {
 
     private final Map<String, List<Overload>> overloads = new LinkedHashMap<>();
     private final Map<String, List<CelOverloadDecl>> declarations = new LinkedHashMap<>();
+    private final NavigableMap<Integer, List<CelFunctionDecl>> byMinor = new TreeMap<>();
+    private int minor;
 
     static CelType opaque(String name) {
         return OpaqueType.create(name);
@@ -64,7 +68,19 @@ final class Library {
         declarations.computeIfAbsent(name, same -> new ArrayList<>()).add(overload);
     }
 
-    List<CelFunctionDecl> declarations() {
+    /** The functions that are added from now on need this minor version of Kubernetes. */
+    Library since(int later) {
+        byMinor.put(minor, declared());
+        minor = later;
+        return this;
+    }
+
+    NavigableMap<Integer, List<CelFunctionDecl>> declarations() {
+        byMinor.put(minor, declared());
+        return byMinor;
+    }
+
+    private List<CelFunctionDecl> declared() {
         return declarations.entrySet().stream()
                 .map(each -> CelFunctionDecl.newFunctionDeclaration(each.getKey(), each.getValue()))
                 .toList();

@@ -70,19 +70,6 @@ final class ListFunctions {
                             "list_" + name + "_max_" + name,
                             type,
                             a -> extreme("max", (List<?>) a[0], 1),
-                            list)
-                    .member(
-                            "sort",
-                            "list_" + name + "_sort",
-                            list,
-                            a -> sorted((List<?>) a[0], (List<?>) a[0]),
-                            list)
-                    .member(
-                            "@sortByAssociatedKeys",
-                            "list_" + name + "_sortByAssociatedKeys",
-                            LIST,
-                            a -> sorted((List<?>) a[0], (List<?>) a[1]),
-                            LIST,
                             list);
         });
         COMPARABLE.forEach(named -> {
@@ -97,8 +84,29 @@ final class ListFunctions {
             }
         });
         positions(library);
-        parts(library);
         sets(library);
+    }
+
+    /** The functions of cel-go's extension for lists. */
+    static void addExtensionsTo(Library library) {
+        for (Named named : COMPARABLE) {
+            String name = named.name();
+            CelType list = ListType.create(named.type());
+            library.member(
+                            "sort",
+                            "list_" + name + "_sort",
+                            list,
+                            a -> sorted((List<?>) a[0], (List<?>) a[0]),
+                            list)
+                    .member(
+                            "@sortByAssociatedKeys",
+                            "list_" + name + "_sortByAssociatedKeys",
+                            LIST,
+                            a -> sorted((List<?>) a[0], (List<?>) a[1]),
+                            LIST,
+                            list);
+        }
+        parts(library);
     }
 
     private static void positions(Library library) {

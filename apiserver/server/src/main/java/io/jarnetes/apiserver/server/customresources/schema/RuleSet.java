@@ -59,8 +59,9 @@ final class RuleSet {
         Program known = program;
         if (known == null) {
             DeclaredType type = SchemaTypes.of(schema, resource).orElse(DeclaredType.DYN);
-            Expressions usual = Expressions.over(Map.of(SELF, type, OLD_SELF, type));
-            Expressions optional = Expressions.over(Map.of(SELF, type, OLD_SELF, type), OLD_SELF);
+            Expressions usual = Expressions.over(Map.of(SELF, type, OLD_SELF, type)).stored();
+            Expressions optional =
+                    Expressions.over(Map.of(SELF, type, OLD_SELF, type), OLD_SELF).stored();
             List<Compiled> compiled = new ArrayList<>();
             for (Rule rule : rules) {
                 if (!rule.text().isEmpty()) {

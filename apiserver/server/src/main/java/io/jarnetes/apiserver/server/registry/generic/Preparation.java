@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.registry.generic;
 
+import io.jarnetes.apiserver.server.cel.NewExpressions;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.Environment;
@@ -103,7 +104,10 @@ final class Preparation {
         FieldErrors errors = new FieldErrors();
         MetaValidation.validate(object, info.namespaced(), info.traits().nameRule(), errors);
         strategy.validateFinalizers(object, errors);
-        strategy.validate(object, errors);
+        NewExpressions.limit(
+                environment.version().minCompatibility(),
+                null,
+                () -> strategy.validate(object, errors));
         refuse(object, errors);
         strategy.warnings(object, null).forEach(context.warnings());
     }
@@ -132,7 +136,10 @@ final class Preparation {
                 (now, before, found) -> {
                     MetaValidation.validateUpdate(now, before, found);
                     strategy.validateFinalizers(now, found);
-                    own.validate(now, before, found);
+                    NewExpressions.limit(
+                            environment.version().minCompatibility(),
+                            before,
+                            () -> own.validate(now, before, found));
                 };
         FieldErrors errors = new FieldErrors();
         (info.traits().keepsStoredErrors() ? rules.onlyNewErrors() : rules)

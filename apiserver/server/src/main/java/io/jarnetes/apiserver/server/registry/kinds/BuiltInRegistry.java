@@ -36,7 +36,6 @@ import tools.jackson.databind.node.ObjectNode;
 /** A store for every built-in resource and subresource that is stored. */
 public final class BuiltInRegistry {
 
-    private final ResourceTable table;
     private final Storage storage;
     private final Environment environment;
     private final VersionConverter converter;
@@ -47,7 +46,6 @@ public final class BuiltInRegistry {
     private final RegistryTable registry = new RegistryTable();
 
     private BuiltInRegistry(
-            ResourceTable table,
             Storage storage,
             Environment environment,
             VersionConverter converter,
@@ -55,7 +53,6 @@ public final class BuiltInRegistry {
             ServiceSettings services,
             PodRules pods,
             SchemaCheck defaults) {
-        this.table = table;
         this.storage = storage;
         this.environment = environment;
         this.converter = converter;
@@ -83,14 +80,7 @@ public final class BuiltInRegistry {
             SchemaCheck defaults) {
         BuiltInRegistry builder =
                 new BuiltInRegistry(
-                        table,
-                        storage,
-                        environment,
-                        converter,
-                        eventTtlSeconds,
-                        services,
-                        pods,
-                        defaults);
+                        storage, environment, converter, eventTtlSeconds, services, pods, defaults);
         table.all().forEach(builder::add);
         return builder.registry;
     }
@@ -103,14 +93,16 @@ public final class BuiltInRegistry {
     }
 
     /**
-     * The version in which a resource's trees are kept: the stored one if it is served and stable,
-     * otherwise the preferred one. Defaults and validation are written for that version.
+     * The version in which a resource's trees are kept: the stored one if it is stable, otherwise
+     * the preferred one. Defaults and validation are written for that version, so it is used even
+     * if it isn't served.
      */
-    public static GroupVersionKind hubOf(ResourceTable table, ResourceDefinition definition) {
+    public static GroupVersionKind hubOf(ResourceDefinition definition) {
         if (definition.custom() || !definition.isStored()) {
             // Stores of custom resources use the version of the request.
             return definition.gvk();
         }
+        ResourceTable table = ResourceTable.known();
         return table.find(definition.stored())
                 .filter(ResourceDefinition::served)
                 .or(() ->
@@ -153,7 +145,7 @@ public final class BuiltInRegistry {
         if (!definition.isStored() || registry.find(name, "").isPresent()) {
             return;
         }
-        GroupVersionKind hub = hubOf(table, definition);
+        GroupVersionKind hub = hubOf(definition);
         ResourceInfo info =
                 new ResourceInfo(
                         name,

@@ -1,4 +1,4 @@
-package io.jarnetes.apiserver.server.options;
+package io.jarnetes.base;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -6,16 +6,13 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/**
- * Reads tables that are stored next to the classes of this package; lines with {@code #} are
- * comments.
- */
-final class Lines {
+/** Reads tables that are stored next to a class; lines with {@code #} are comments. */
+public final class ResourceLines {
 
-    private Lines() {}
+    private ResourceLines() {}
 
-    static List<String> of(String file) {
-        try (InputStream in = Lines.class.getResourceAsStream(file)) {
+    public static List<String> of(Class<?> owner, String file) {
+        try (InputStream in = owner.getResourceAsStream(file)) {
             if (in == null) {
                 throw new IllegalStateException(file + " is missing from the jar");
             }

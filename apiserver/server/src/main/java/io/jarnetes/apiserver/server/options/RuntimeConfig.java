@@ -1,0 +1,114 @@
+package io.jarnetes.apiserver.server.options;
+
+import io.jarnetes.apiserver.schema.ResourceDefinition;
+import io.jarnetes.apiserver.schema.ResourceTable;
+import io.jarnetes.apiserver.schema.VersionOrder;
+import io.jarnetes.base.compatibility.EffectiveVersion;
+import io.jarnetes.base.flags.IgnoredFlags;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Decides which built-in resources are served.
+ *
+ * @param settings {@code --runtime-config}, whose keys are {@code api/all}, a level such as {@code
+ *     api/beta}, {@code group/version} or {@code group/version/resource}
+ * @param laterVersions {@code --emulation-forward-compatible}
+ * @param laterIfNamed {@code --runtime-config-emulation-forward-compatible}
+ */
+public record RuntimeConfig(
+        Map<String, String> settings,
+        EffectiveVersion version,
+        boolean laterVersions,
+        boolean laterIfNamed) {
+
+    private static final String ADMISSION = "admissionregistration.k8s.io";
+    private static final Set<String> WIDE_KEYS =
+            Set.of("api/all", "api/ga", "api/beta", "api/alpha", "api/legacy");
+
+    public RuntimeConfig {
+        settings = Map.copyOf(settings);
+    }
+
+    public ResourceTable served() {
+        boolean usual = settings.isEmpty() && !version.isOlder();
+        return (usual ? ResourceTable.builtIn() : ResourceTable.known().select(this::serves))
+                .withRelease(version);
+    }
+
+    /**
+     * The resources that need a store. The server itself reads the default ones, served or not.
+     * Rules for admission are an exception: they must not apply while nobody can remove them.
+     */
+    public static ResourceTable stored(ResourceTable served) {
+        return ResourceTable.known()
+                .select(each ->
+                        served.find(each.gvk()).isPresent()
+                                || (each.served() && !each.group().equals(ADMISSION)));
+    }
+
+    private boolean serves(ResourceDefinition resource) {
+        return enabled(resource)
+                || (laterVersions
+                        && setting(keys(resource)).orElse(true)
+                        && ResourceTable.known().all().stream()
+                                .anyMatch(other -> precedes(other, resource) && enabled(other)));
+    }
+
+    private boolean enabled(ResourceDefinition resource) {
+        Optional<Boolean> named = setting(keys(resource));
+        if (ResourceTable.introduced(resource) > version.emulated()) {
+            return laterIfNamed && named.orElse(false);
+        }
+        return named.or(() -> setting(List.of("api/" + level(resource), "api/all")))
+                .orElse(resource.served());
+    }
+
+    /** Alpha versions promise no successor. */
+    private static boolean precedes(ResourceDefinition earlier, ResourceDefinition later) {
+        return earlier.group().equals(later.group())
+                && earlier.plural().equals(later.plural())
+                && !level(earlier).equals("alpha")
+                && VersionOrder.PREFERRED_FIRST.compare(later.version(), earlier.version()) < 0;
+    }
+
+    private static String level(ResourceDefinition resource) {
+        String name = resource.version();
+        return name.contains("alpha") ? "alpha" : name.contains("beta") ? "beta" : "ga";
+    }
+
+    /** The keys that name a resource, in order of precedence. */
+    private static List<String> keys(ResourceDefinition resource) {
+        String name = resource.group() + "/" + resource.version();
+        String own = name + "/" + resource.plural();
+        return resource.group().isEmpty() ? List.of(own, name, "v1", "api/v1") : List.of(own, name);
+    }
+
+    private Optional<Boolean> setting(List<String> keys) {
+        return keys.stream().filter(settings::containsKey).findFirst().map(this::isOn);
+    }
+
+    private boolean isOn(String key) {
+        return settings.getOrDefault(key, "false").matches("(?i)|1|t|true");
+    }
+
+    /** Warns of keys that ask for an API which isn't served. */
+    List<String> warnings() {
+        List<String> warnings = new ArrayList<>();
+        for (String key : new TreeSet<>(settings.keySet())) {
+            if (isOn(key)
+                    && !WIDE_KEYS.contains(key)
+                    && served().all().stream().noneMatch(each -> keys(each).contains(key))) {
+                warnings.add(
+                        IgnoredFlags.warning("runtime-config", key + "=true")
+                                + ", which has no such API for "
+                                + version.text());
+            }
+        }
+        return warnings;
+    }
+}
