@@ -49,6 +49,9 @@ record ClusterSettings(
         if (checkPods) {
             words.add("--check-pods");
         }
+        EmulatedVersion.of(this)
+                .ifPresent(
+                        version -> words.add("--kube-apiserver-arg=emulated-version=" + version));
         words.addAll(flags);
         return words;
     }

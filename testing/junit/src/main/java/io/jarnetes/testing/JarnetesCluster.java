@@ -95,6 +95,8 @@ public final class JarnetesCluster implements AutoCloseable {
         }
         try {
             server.awaitReady(SILENCE_LIMIT);
+            EmulatedVersion.of(settings)
+                    .ifPresent(version -> EmulatedVersion.require(version, cluster.client));
             ServerNotes.record(server, SILENCE_LIMIT);
             Manifests.load(cluster.client, settings.load(), () -> cluster.save(START), PATIENCE);
             cluster.save(START);
