@@ -13,22 +13,15 @@ public final class FlagValues {
         return word.isEmpty() ? List.of() : List.of(word.split(",", -1));
     }
 
-    /**
-     * Reads {@code key=value,key=value}, in this order.
-     *
-     * @throws IllegalArgumentException with upstream's text if an item has no equals sign
-     */
+    /** Reads {@code key=value,key=value}, in this order. A key alone has an empty value. */
     public static Map<String, String> pairs(String word) {
         Map<String, String> pairs = new LinkedHashMap<>();
         for (String pair : list(word)) {
             if (pair.isEmpty()) {
                 continue;
             }
-            int at = pair.indexOf('=');
-            if (at < 0) {
-                throw new IllegalArgumentException("malformed pair, expect string=string");
-            }
-            pairs.put(pair.substring(0, at).strip(), pair.substring(at + 1).strip());
+            String[] parts = pair.split("=", 2);
+            pairs.put(parts[0].strip(), parts.length == 1 ? "" : parts[1].strip());
         }
         return pairs;
     }

@@ -20,17 +20,17 @@ public final class Expressions {
 
     private final Checker checker;
 
-    /** The libraries of this minor version are allowed despite {@link NewExpressions}. */
-    private final int leastMinor;
+    /** Whether all libraries are allowed despite {@link NewExpressions}. */
+    private final boolean stored;
 
-    private Expressions(Checker checker, int leastMinor) {
-        this.leastMinor = leastMinor;
+    private Expressions(Checker checker, boolean stored) {
+        this.stored = stored;
         this.checker = checker;
     }
 
     /** For expressions that may use these variables. */
     public static Expressions over(Map<String, DeclaredType> variables) {
-        return new Expressions(Language.CHECKER.with(variables, List.of()), 0);
+        return new Expressions(Language.CHECKER.with(variables, List.of()), false);
     }
 
     /**
@@ -40,27 +40,22 @@ public final class Expressions {
      *     oldSelf.?spec}
      */
     public static Expressions over(Map<String, DeclaredType> variables, String optional) {
-        return new Expressions(Language.CHECKER.with(variables, List.of(optional)), 0);
+        return new Expressions(Language.CHECKER.with(variables, List.of(optional)), false);
     }
 
     /** A copy whose expressions may create patches: {@code Object{}} and {@code JSONPatch{}}. */
     public Expressions withPatches() {
-        return new Expressions(checker.withPatches(), leastMinor);
+        return new Expressions(checker.withPatches(), stored);
     }
 
     /** A copy whose expressions may name values with {@code cel.bind}. */
     public Expressions withBindings() {
-        return new Expressions(checker.withBindings(), leastMinor);
-    }
-
-    /** A copy that has {@code semver} in every emulated version, as selectors of devices do. */
-    public Expressions withSemver() {
-        return new Expressions(checker, Functions.SEMVER_SINCE);
+        return new Expressions(checker.withBindings(), stored);
     }
 
     /** A copy that has all libraries, even while a write is validated. */
     public Expressions stored() {
-        return new Expressions(checker, Functions.ALL_SINCE);
+        return new Expressions(checker, true);
     }
 
     /**
@@ -70,7 +65,8 @@ public final class Expressions {
      */
     public Checked check(String text) throws ExpressionException {
         try {
-            return checker.check(text, Math.max(leastMinor, NewExpressions.minorFor(text)));
+            return checker.check(
+                    text, stored ? Functions.ALL_SINCE : NewExpressions.minorFor(text));
         } catch (CompilationException e) {
             throw new ExpressionException(ExpressionException.Kind.COMPILATION, e.getMessage());
         }

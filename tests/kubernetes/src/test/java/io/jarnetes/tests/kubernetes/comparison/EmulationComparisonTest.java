@@ -74,7 +74,7 @@ class EmulationComparisonTest {
                 List.of(
                         older,
                         "--feature-gates=DynamicResourceAllocation=true",
-                        "--runtime-config=resource.k8s.io/v1beta1=true,storage.k8s.io/v1beta1=true,batch/v1/cronjobs=false",
+                        "--runtime-config=resource.k8s.io/v1beta1,resource.k8s.io/v1beta2,storage.k8s.io/v1beta1=true,batch/v1/cronjobs=false",
                         "--emulation-forward-compatible");
         return Sample.of(
                 "emulation comparisons",

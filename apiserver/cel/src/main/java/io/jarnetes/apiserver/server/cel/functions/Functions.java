@@ -10,7 +10,7 @@ import java.util.Objects;
 /** All functions that Kubernetes' expressions can call. */
 public final class Functions {
 
-    public static final int SEMVER_SINCE = 33;
+    private static final int SEMVER_SINCE = 33;
     private static final int LIST_EXTENSIONS_SINCE = 34;
 
     /** The minor version of Kubernetes that added the newest library. */

@@ -48,7 +48,6 @@ final class DeviceSelectors {
             Checked checked =
                     Expressions.over(Map.of("device", DEVICE))
                             .withBindings()
-                            .withSemver()
                             .check(expression.text());
             if (!List.of("bool", "dyn").contains(checked.typeName())) {
                 expression.invalid(
