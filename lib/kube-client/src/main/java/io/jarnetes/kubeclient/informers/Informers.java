@@ -45,7 +45,7 @@ public final class Informers implements AutoCloseable {
 
     /**
      * Asks the API server whether it has a resource that its flags can turn off. An informer of
-     * such a resource would never sync.
+     * such a resource would keep asking for it.
      */
     public boolean isServed(Resource resource) {
         try {

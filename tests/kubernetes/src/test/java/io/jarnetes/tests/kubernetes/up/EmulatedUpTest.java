@@ -9,11 +9,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** A whole {@code up} that is restarted with another emulated version. */
 @Tag("kubernetes")
@@ -21,29 +19,26 @@ class EmulatedUpTest {
 
     @TempDir Path dir;
 
-    static Stream<List<Integer>> versions() {
-        return Sample.of(
-                "emulated restarts",
-                1,
-                Stream.of(List.of(36, 33), List.of(33, 34), List.of(34, 35)));
-    }
-
-    @ParameterizedTest
-    @MethodSource("versions")
-    void theClusterWorksAndWarns(List<Integer> minors) throws IOException {
-        try (Jar jar = up(minors.getFirst())) {
-            Tools tools = ready(jar, minors.getFirst());
-            tools.ok(
-                    "kubectl create namespace old && kubectl -n old create deployment web --image=nginx");
-            jar.terminate();
-            assertThat(jar.await(60)).isZero();
-        }
-        try (Jar jar = up(minors.getLast())) {
-            Tools tools = ready(jar, minors.getLast());
-            tools.ok("kubectl -n old scale deployment web --replicas=2");
-            tools.ok("kubectl -n old rollout status deployment web --timeout=60s");
-            tools.ok("kubectl -n old delete deployment web --cascade=foreground --timeout=60s");
-            tools.ok("kubectl delete namespace old --timeout=60s");
+    @Test
+    void theClusterWorksAndWarns() throws IOException {
+        List<Integer> minors = List.of(33, 34, 35, 36, 33);
+        int starts = Sample.rounds("emulated restarts", 1, minors.size());
+        for (int i = 0; i < starts; i++) {
+            try (Jar jar = up(minors.get(i))) {
+                Tools tools = ready(jar, minors.get(i));
+                tools.ok("kubectl create namespace n" + i);
+                tools.ok("kubectl create deployment web --image=nginx -n n" + i);
+                tools.ok("kubectl rollout status deployment web --timeout=60s -n n" + i);
+                if (i > 0) {
+                    String old = "n" + (i - 1);
+                    tools.ok(
+                            "kubectl delete deployment web --cascade=foreground --timeout=60s -n "
+                                    + old);
+                    tools.ok("kubectl delete namespace --timeout=60s " + old);
+                }
+                jar.terminate();
+                assertThat(jar.await(60)).isZero();
+            }
         }
     }
 
