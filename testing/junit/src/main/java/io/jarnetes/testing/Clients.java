@@ -3,7 +3,6 @@ package io.jarnetes.testing;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.impl.KubernetesClientImpl;
 import io.fabric8.kubernetes.client.utils.HttpClientUtils;
@@ -16,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Makes Fabric8's client while the control plane starts in its own process. In a new JVM, the
@@ -24,30 +24,52 @@ import java.util.concurrent.TimeoutException;
 final class Clients {
 
     private static final int CLOSE_SECONDS = 5;
+    private static final AtomicBoolean LOADED = new AtomicBoolean();
 
     private Clients() {}
 
     /**
-     * Makes a client that nobody uses, in the background. This loads the classes for the real one,
-     * which can't be made before the control plane has chosen its port and token.
+     * Loads the classes for the real client, which can't be made before the control plane has
+     * chosen its port and token. Jackson and the HTTP client are independent, so each has a thread.
      */
     static void loadClasses() {
+        if (LOADED.getAndSet(true)) {
+            return;
+        }
         // Netty's events would start Java's flight recorder, even if nobody records.
         System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
-        CompletableFuture.runAsync(() -> {
-            try (KubernetesClient unused = closable(AdminConfig.unencrypted().build())) {
-                KubernetesSerialization json = unused.getKubernetesSerialization();
-                json.unmarshal(json.asJson(new Namespace()), Namespace.class);
-            }
+        inBackground(() -> http().newBuilder().build().close());
+        inBackground(() -> {
+            KubernetesSerialization json = new KubernetesSerialization();
+            json.unmarshal(json.asJson(new Namespace()), Namespace.class);
         });
     }
 
     /** Returns the client, which may be before the server listens. */
     static KubernetesClient connect(Config config) {
-        KubernetesClient client = build(config);
+        HttpClient http = http().newBuilder(config).build();
         // The client repeats this request until the server listens; its answer doesn't matter.
-        CompletableFuture.runAsync(() -> client.namespaces().withName("default").get());
+        inBackground(() ->
+                http.sendAsync(
+                                http.newHttpRequestBuilder()
+                                        .uri(config.getMasterUrl() + "version")
+                                        .build(),
+                                byte[].class)
+                        .join());
+        KubernetesClient client = build(http, config);
+        inBackground(() -> client.namespaces().withName("default").get());
         return client;
+    }
+
+    /** With two processors, the common pool has only one thread. Real use reports any failure. */
+    private static void inBackground(Runnable work) {
+        CompletableFuture.runAsync(
+                work,
+                task -> {
+                    Thread thread = new Thread(task, "jarnetes-client");
+                    thread.setDaemon(true);
+                    thread.start();
+                });
     }
 
     /**
@@ -73,10 +95,15 @@ final class Clients {
 
     /** Returns a client that only {@link #close} can close. */
     static KubernetesClient build(Config config) {
-        return new SharedClient((KubernetesClientImpl) closable(config));
+        return build(http().newBuilder(config).build(), config);
     }
 
-    private static KubernetesClient closable(Config config) {
+    private static KubernetesClient build(HttpClient http, Config config) {
+        return new SharedClient(
+                new KubernetesClientImpl(http, config, null, new KubernetesSerialization()));
+    }
+
+    private static HttpClient.Factory http() {
         HttpClient.Factory http = HttpClientUtils.getHttpClientFactory();
         try {
             if (http instanceof Vertx5HttpClientFactory vertx) {
@@ -85,6 +112,6 @@ final class Clients {
         } catch (LinkageError e) {
             // The tests use another HTTP client or version, which has no such setting.
         }
-        return new KubernetesClientBuilder().withHttpClientFactory(http).withConfig(config).build();
+        return http;
     }
 }
