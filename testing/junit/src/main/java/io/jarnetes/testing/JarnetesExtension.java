@@ -107,11 +107,11 @@ final class JarnetesExtension
 
     @Override
     public void beforeAll(ExtensionContext context) {
+        claim(context);
         if (DefaultClient.isWanted()) {
             OfficialClient.warnOnce(context.getRequiredTestClass().getClassLoader());
-            OlderClients.warn(context, announce(context));
+            OlderClients.warn(context, TestClusters.of(context));
         }
-        claim(context);
     }
 
     /** With one instance for all tests, the instance and its application precede beforeAll. */

@@ -29,9 +29,9 @@ final class OfficialClient {
         }
         realCluster(System.getenv(), File.separatorChar == '\\', new File(POD_CA))
                 .ifPresent(file ->
-                        System.err.println(
+                        ServerNotes.warn(
                                 """
-                                jarnetes: warning: the official Kubernetes client is on the class path, and its \
+                                the official Kubernetes client is on the class path, and its \
                                 Config.defaultClient() would reach the real cluster of %s. Give it the test's \
                                 Path parameter instead. To hide that cluster, have your build set the variable \
                                 KUBECONFIG to an existing file with only the line "kind: Config".\

@@ -60,8 +60,8 @@ final class OlderClients {
 
     private static void check(Class<?> type, LazyCluster cluster, String holder, String cure) {
         if (!FIRST_CLUSTER.getOrDefault(holder, cluster).equals(cluster)) {
-            System.err.println(
-                    "jarnetes: warning: %s was created for another cluster than that of %s. If it has a Kubernetes client, that stays with the other cluster: use equal settings, or %s."
+            ServerNotes.warn(
+                    "%s was created for another cluster than that of %s. If it has a Kubernetes client, that stays with the other cluster: use equal settings, or %s."
                             .formatted(holder, type.getName(), cure));
         }
     }

@@ -1,22 +1,22 @@
 package io.jarnetes.testing;
 
-import java.util.ArrayList;
-import java.lang.reflect.Method;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 
 /**
  * Asks a test's other extensions about a parameter, because JUnit fails the test if two want it.
  * The signature can't decide: in a parameterized test, the {@code Path} of {@code (String, Path)}
  * is an argument or our kubeconfig, depending on how many arguments the source has.
  *
- * <p>JUnit has no API for this, but the fields are the same from 5.9 to 6. Where they can't be read,
- * we take the parameter, and JUnit's own message names any conflict.
+ * <p>JUnit has no API for this, but the fields are the same from 5.9 to 6. Where they can't be
+ * read, we take the parameter, and JUnit's own message names any conflict.
  */
 final class OtherResolvers {
 
@@ -48,11 +48,14 @@ final class OtherResolvers {
         }
     }
 
-    /** Before JUnit 5.11, a context has only the registry of its parent. */
+    /** In older versions of JUnit, a context has only the registry of its parent. */
     private static List<?> ofInvocation(ExtensionContext context) {
         Object test = field(context, "testDescriptor");
         // Other templates may do real work when they are asked for their extensions again.
-        return test != null && field(test, "invocationContext") instanceof TestTemplateInvocationContext invocation && invocation.getClass().getPackageName().equals("org.junit.jupiter.params")
+        return test != null
+                        && field(test, "invocationContext")
+                                instanceof TestTemplateInvocationContext invocation
+                        && invocation.getClass().getPackageName().equals("org.junit.jupiter.params")
                 ? invocation.getAdditionalExtensions()
                 : List.of();
     }

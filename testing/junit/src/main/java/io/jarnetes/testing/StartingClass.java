@@ -48,8 +48,8 @@ final class StartingClass {
             return;
         }
         if (cluster != null && !cluster.equals(actual) && cluster.running().isPresent()) {
-            System.err.println(
-                    "jarnetes: warning: %s has other settings than its superclass, whose static initialiser has used another cluster. Move its requests to a @BeforeAll method."
+            ServerNotes.warn(
+                    "%s has other settings than its superclass, whose static initialiser has used another cluster. Move its requests to a @BeforeAll method."
                             .formatted(type.getName()));
         }
         named = true;
