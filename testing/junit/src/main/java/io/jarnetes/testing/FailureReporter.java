@@ -7,7 +7,9 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.DynamicTestInvocationContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 import org.opentest4j.TestAbortedException;
 
@@ -21,7 +23,8 @@ final class FailureReporter
                 AfterTestExecutionCallback,
                 AfterEachCallback,
                 AfterAllCallback,
-                LifecycleMethodExecutionExceptionHandler {
+                LifecycleMethodExecutionExceptionHandler,
+                InvocationInterceptor {
 
     private static final ExtensionContext.Namespace STARTS =
             ExtensionContext.Namespace.create(FailureReporter.class);
@@ -64,6 +67,23 @@ final class FailureReporter
             ExtensionContext context, Throwable failure) throws Throwable {
         report(context, failure);
         throw failure;
+    }
+
+    /** Dynamic tests get no callbacks, and their factory passes even if they fail. */
+    @Override
+    public void interceptDynamicTest(
+            Invocation<Void> test, DynamicTestInvocationContext dynamic, ExtensionContext context)
+            throws Throwable {
+        try {
+            test.proceed();
+        } catch (Throwable failure) {
+            ExtensionContext factory = context;
+            while (factory.getTestMethod().isEmpty()) {
+                factory = factory.getParent().orElseThrow();
+            }
+            report(factory, failure);
+            throw failure;
+        }
     }
 
     private static void report(ExtensionContext context, Throwable failure) {

@@ -14,10 +14,12 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.opentest4j.TestAbortedException;
@@ -27,6 +29,7 @@ import org.opentest4j.TestAbortedException;
 class FailureReporterTest {
 
     private static final String HEADING = "jarnetes: the cluster when ";
+    private static final String IGNORED_GATE = "--kube-apiserver-arg=feature-gates=WatchList=false";
 
     private static String output = "";
 
@@ -47,7 +50,7 @@ class FailureReporterTest {
                                     .executions()
                                     .failed()
                                     .list())
-                    .hasSize(4)
+                    .hasSize(5)
                     .allSatisfy(failed ->
                             assertThat(
                                             failed.getTerminationInfo()
@@ -79,6 +82,7 @@ class FailureReporterTest {
                                 .collect(Collectors.joining("\n")))
                 .containsOnlyOnce("\"shops.example.org\" was skipped")
                 .containsOnlyOnce("\"optional.example.org\" was skipped")
+                .containsOnlyOnce("WatchList=false")
                 .containsOnlyOnce("this NetworkPolicy is not enforced")
                 .contains(
                         "create shops in default: ",
@@ -117,7 +121,8 @@ class FailureReporterTest {
     }
 
     @Test
-    void failuresInTheSetUpAreExplained() {
+    void failuresOutsideOfTestMethodsAreExplained() {
+        assertThat(report("ShopCase.factory")).contains("/dynamic: it has no status");
         assertThat(report("BeforeEachCase.test")).contains("/each: it has no status");
         assertThat(report("BeforeAllCase")).contains("/all: it has no status");
     }
@@ -135,7 +140,7 @@ class FailureReporterTest {
         throw new AssertionError("as it must");
     }
 
-    @JarnetesTest(load = "shop-operator")
+    @JarnetesTest(load = "shop-operator", flags = IGNORED_GATE)
     @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
     static class ShopCase {
 
@@ -199,6 +204,11 @@ class FailureReporterTest {
             throw new TestAbortedException();
         }
 
+        @TestFactory
+        DynamicTest factory(KubernetesClient client, @TestNamespace String namespace) {
+            return DynamicTest.dynamicTest("a", () -> failWithShop(client, namespace, "dynamic"));
+        }
+
         @AfterEach
         void cleanUp(KubernetesClient client) {
             client.genericKubernetesResources("example.org/v1", "Shop")
@@ -208,7 +218,7 @@ class FailureReporterTest {
         }
     }
 
-    @JarnetesTest(load = "shop-operator")
+    @JarnetesTest(load = "shop-operator", flags = IGNORED_GATE)
     static class BeforeEachCase {
         @BeforeEach
         void prepare(KubernetesClient client, @TestNamespace String namespace) {
@@ -219,7 +229,7 @@ class FailureReporterTest {
         void test() {}
     }
 
-    @JarnetesTest(load = "shop-operator")
+    @JarnetesTest(load = "shop-operator", flags = IGNORED_GATE)
     static class BeforeAllCase {
         @BeforeAll
         static void prepare(KubernetesClient client, @TestNamespace String namespace) {
