@@ -55,8 +55,8 @@
     <module>console</module>
     <module>launcher</module>
     <module>hack/benchmarks</module>
+    <module>testing/defaults</module>
     <module>testing/junit</module>
-    <module>testing/examples/operator</module>
     <module>tests</module>
     <module>tests/support</module>
     <module>tests/architecture</module>
@@ -231,8 +231,8 @@
     <test.forks>1</test.forks>
     <long.forks>2</long.forks>
     <!--
-      A test that hangs fails by its name, and the others go on. The tests of testing and of the
-      examples have no logger, and needn't be told so.
+      A test that hangs fails by its name, and the others go on. The tests of testing have no
+      logger, and needn't be told so.
     -->
     <test.jvm>
       ${test.tuning}
@@ -731,6 +731,7 @@
             <java>
               <includes>
                 <include>src/*/java/**/*.java</include>
+                <include>testing/examples/*/src/*/java/**/*.java</include>
               </includes>
               <googleJavaFormat>
                 <version>2.0.0</version>

@@ -20,12 +20,24 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.jarnetes</groupId>
+      <artifactId>testing-defaults-1</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+    </dependency>
+    <!-- Every library must be optional here: ../defaults/pom.xml says how users get them. -->
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-client</artifactId>
       <version>${fabric8.version}</version>
+      <optional>true</optional>
     </dependency>
     <dependency>
-      <!-- Optional, so that users get the HTTP client of their own version of Fabric8. -->
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-httpclient-vertx-5</artifactId>
       <version>${fabric8.version}</version>
@@ -34,6 +46,12 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.platform</groupId>

@@ -14,6 +14,15 @@
   <name>Jarnetes runtime</name>
   <description>The Kubernetes control plane that io.jarnetes:testing runs, on any system. It needs Java 25 or newer. With a classifier, it brings a Java and a start-up cache for that kind of machine.</description>
 
+  <dependencies>
+    <!-- As inherited, this would reach the users' projects, and could replace their version. -->
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <optional>true</optional>
+    </dependency>
+  </dependencies>
+
   <!-- Only hack/package builds this: it makes both jars first. -->
   <build>
     <plugins>

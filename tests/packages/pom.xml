@@ -23,11 +23,11 @@
   <profiles>
     <profile>
       <id>integration</id>
-      <!-- PackageTest builds the library for Java tests again, so nobody may be using that. -->
+      <!-- JavaProjectsTest builds the library for Java tests again, so nobody may be using that. -->
       <dependencies>
         <dependency>
           <groupId>io.jarnetes</groupId>
-          <artifactId>example-operator</artifactId>
+          <artifactId>testing</artifactId>
           <version>${project.version}</version>
           <type>pom</type>
           <scope>test</scope>

@@ -36,7 +36,16 @@
   </dependencies>
 
   <build>
-    <sourceDirectory>main</sourceDirectory>
-    <testSourceDirectory>test</testSourceDirectory>
+    <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- Hides your own clusters from other clients than Fabric8, and from child processes. -->
+          <environmentVariables>
+            <KUBECONFIG>${project.basedir}/no-cluster.kubeconfig</KUBECONFIG>
+          </environmentVariables>
+        </configuration>
+      </plugin>
+    </plugins>
   </build>
 </project>

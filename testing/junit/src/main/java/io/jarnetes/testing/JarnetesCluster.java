@@ -91,6 +91,7 @@ public final class JarnetesCluster implements AutoCloseable {
                 // A start that fails removes its keys, and has the better message.
                 server.awaitReady(SILENCE_LIMIT);
             }
+            VersionConflict.check(e);
             throw e;
         }
         try {
@@ -104,6 +105,7 @@ public final class JarnetesCluster implements AutoCloseable {
         } catch (RuntimeException | Error e) {
             // The logs stay, because the message may name them.
             cluster.stop();
+            VersionConflict.check(e);
             throw e;
         }
     }

@@ -92,7 +92,7 @@ final class RuntimeFinder {
                                 "%s names %s, which is %s: it must name a jarnetes.jar or the folder of an unpacked package"
                                         .formatted(
                                                 setting,
-                                                path,
+                                                path.toAbsolutePath(),
                                                 Files.exists(path) ? "neither" : "missing")));
     }
 

@@ -98,6 +98,9 @@ class RuntimeFinderTest {
                         "the environment variable JARNETES_RUNTIME names %s, which is missing: it"
                                 + " must name a jarnetes.jar or the folder of an unpacked package",
                         root.resolve("gone"));
+        env.put("JARNETES_RUNTIME", "gone.jar");
+        assertThatThrownBy(this::find)
+                .hasMessageContaining(" " + Path.of("gone.jar").toAbsolutePath());
     }
 
     @Test

@@ -1,0 +1,51 @@
+package io.jarnetes.testing;
+
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.platform.commons.JUnitException;
+import org.junit.platform.launcher.LauncherSession;
+import org.junit.platform.launcher.LauncherSessionListener;
+
+/**
+ * Warns if JUnit's Jupiter and Platform are from different releases, as in a project that has only
+ * the Platform. JUnit then usually fails before it calls any extension. Some mixes work, so none is
+ * refused.
+ */
+final class JunitVersions {
+
+    /** Public only for the ServiceLoader. */
+    public static final class Listener implements LauncherSessionListener {
+        @Override
+        public void launcherSessionOpened(LauncherSession session) {
+            try {
+                conflict(
+                                Test.class.getPackage().getImplementationVersion(),
+                                JUnitException.class.getPackage().getImplementationVersion())
+                        .ifPresent(text -> System.err.println("jarnetes: warning: " + text));
+            } catch (NoClassDefFoundError e) {
+                // The project uses JarnetesCluster with another engine, and has excluded Jupiter.
+            }
+        }
+    }
+
+    private JunitVersions() {}
+
+    static Optional<String> conflict(@Nullable String jupiter, @Nullable String platform) {
+        if (jupiter == null || platform == null) {
+            return Optional.empty();
+        }
+        // The Platform of JUnit 5.x.y has the version 1.x.y.
+        String release = platform.startsWith("1.") ? "5" + platform.substring(1) : platform;
+        String minor = release.substring(0, release.lastIndexOf('.') + 1);
+        // In a jar that bundles both, they have that jar's version.
+        if (jupiter.startsWith(minor) || jupiter.equals(platform)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                VersionConflict.sentence(
+                        "JUnit Jupiter " + jupiter,
+                        "JUnit Platform " + platform,
+                        "org.junit:junit-bom:" + release));
+    }
+}

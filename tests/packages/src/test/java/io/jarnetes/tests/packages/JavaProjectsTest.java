@@ -1,0 +1,251 @@
+package io.jarnetes.tests.packages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.jarnetes.tests.support.Sample;
+import io.jarnetes.tests.support.Tools;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The Maven artifacts of {@code hack/package}, in the examples and in other users' projects. */
+@Tag("packages")
+class JavaProjectsTest {
+
+    private static final String SDK = "io.javaoperatorsdk:operator-framework:5.2.3";
+    private static final String FABRIC8 = "io.fabric8:kubernetes-client:";
+    private static final String JUNIT = "org.junit.jupiter:junit-jupiter:";
+    private static final String NETTY = "io.netty:netty-codec-http2:4.1.130.Final";
+    private static final String VERTX = "io.vertx:vertx-core:4.5.24";
+    private static final String JACKSON = "com.fasterxml.jackson.core:jackson-databind:2.17.2";
+
+    private static final List<String> OWN_LIBRARIES =
+            List.of(
+                    SDK,
+                    SDK + " io.javaoperatorsdk:operator-framework-junit-5:5.2.3:test",
+                    FABRIC8 + "6.13.5",
+                    FABRIC8 + "7.9.0:runtime",
+                    FABRIC8 + "8.0.0:provided",
+                    "io.fabric8:kubernetes-httpclient-jdk:7.5.2",
+                    JUNIT + "5.9.3:test",
+                    JUNIT + "6.1.3:test",
+                    NETTY,
+                    VERTX,
+                    JACKSON,
+                    "tools.jackson.core:jackson-databind:3.2.4 org.slf4j:slf4j-simple:1.7.36");
+
+    private static UserProjects projects;
+
+    @BeforeAll
+    static void pack(@TempDir Path dir) {
+        projects = new UserProjects(dir);
+    }
+
+    /** Otherwise JUnit would warn about every link that leads out of its folder. */
+    @AfterAll
+    static void removeLinks() {
+        projects.shell("rm -r m2");
+    }
+
+    private static void assertPassed(int tests, Tools.Result result) {
+        assertThat(result.output())
+                .contains(
+                        "Tests run: " + tests + ", Failures: 0, Errors: 0, Skipped: 0\n",
+                        "BUILD SUCCESS");
+    }
+
+    @Test
+    void everyPomStandsAlone() {
+        assertThat(projects.shell("ls packed/io/jarnetes/*/*/*.pom").lines())
+                .allSatisfy(pom ->
+                        assertThat(projects.shell("cat " + pom))
+                                .contains(
+                                        "<url>" + UserProjects.ADDRESS + "</url>",
+                                        "<connection>scm:git:"
+                                                + UserProjects.ADDRESS
+                                                + "</connection>",
+                                        "<description>",
+                                        "<license>",
+                                        "<developer>")
+                                .doesNotContain("<parent>", "<classifier>"));
+        assertThat(projects.shell("find packed -name '*.jar' -size +40M"))
+                .hasLineCount(1)
+                .contains("-linux-");
+    }
+
+    /** Runs the project's tests, and lists the files of the runtime that they have unpacked. */
+    private static List<String> unpackedBy(int tests, Path project) {
+        projects.shell("rm -rf caches/jarnetes/[0-9]*");
+        assertPassed(tests, projects.testWithOwnRuntime(project));
+        return projects.shell("ls caches/jarnetes/[0-9]*/").lines().toList();
+    }
+
+    @Test
+    void aProjectNeedsOneDependencyForItsTests() throws IOException {
+        assertThat(unpackedBy(1, projects.first())).contains("jarnetes.jar").doesNotContain("java");
+    }
+
+    @Test
+    void springBootPassesWithTheRuntimeThatBringsJava() throws IOException {
+        Path project = projects.example("spring-boot");
+        UserProjects.add(
+                project,
+                projects.ours("runtime") + ":jar:linux-" + projects.shell("uname -m").strip());
+        assertThat(unpackedBy(2, project)).contains("java", "jarnetes.aot");
+    }
+
+    static Stream<String> classOrders() {
+        return Sample.of("Quarkus's classes", 1, Stream.of("alphabetical", "reversealphabetical"));
+    }
+
+    /** The classes differ in the order of their annotations; the first starts the application. */
+    @ParameterizedTest
+    @MethodSource("classOrders")
+    void quarkusPasses(String order) throws IOException {
+        assertPassed(
+                2,
+                projects.maven(projects.example("quarkus"), "test -Dsurefire.runOrder=" + order));
+    }
+
+    @Test
+    void theOperatorPasses() throws IOException {
+        assertThat(projects.maven(projects.example("operator"), "test").output())
+                .contains(outputsInTheGuide().getFirst(), "BUILD SUCCESS");
+    }
+
+    private static List<String> outputsInTheGuide() throws IOException {
+        return UserProjects.blocks(UserProjects.GUIDE, "text");
+    }
+
+    /**
+     * A change to a file of the operator, the test that must notice it, and that test's message.
+     */
+    record Damage(String file, String regex, String replacement, String test, String message) {}
+
+    static Stream<Damage> damage() throws IOException {
+        // The report's last line is the denied request.
+        String denied = outputsInTheGuide().getLast().lines().toList().getLast();
+        return Sample.of(
+                "damaged operators",
+                1,
+                Stream.of(
+                        new Damage(
+                                "src/main/java/example/WebsiteReconciler.java",
+                                "(?s)@Workflow.*?(public.*?context\\) \\{).*",
+                                "$1 return UpdateControl.noUpdate(); }}",
+                                "deploysAWebsite",
+                                "Website \\S*shop.* no status"),
+                        new Damage(
+                                "deploy/2-rbac.yaml",
+                                ".*\\[deployments].*",
+                                "",
+                                "deploysAWebsite",
+                                Pattern.quote(denied)),
+                        new Damage(
+                                "deploy/4-webhook.yaml",
+                                "(?s)webhooks:.*",
+                                "",
+                                "refusesAReservedName",
+                                "Expecting code to raise a throwable")));
+    }
+
+    @ParameterizedTest
+    @MethodSource("damage")
+    void aDamagedOperatorFails(Damage damage) throws IOException {
+        Path project = projects.example("operator");
+        UserProjects.edit(project.resolve(damage.file()), damage.regex(), damage.replacement());
+        UserProjects.edit(
+                project.resolve("src/test/java/example/WebsiteOperatorTest.java"),
+                "awaitReady\\(shop",
+                "$0, java.time.Duration.ofSeconds(3)");
+        assertThat(
+                        projects.maven(project, "test -Dtest=WebsiteOperatorTest#" + damage.test())
+                                .output())
+                .containsPattern(damage.message())
+                .contains("BUILD FAILURE");
+    }
+
+    @Test
+    void aProjectKeepsAllItsVersionsAndShipsNothingOfOurs() throws IOException {
+        String ours = projects.ours("testing");
+        DependencyMatrix matrix = new DependencyMatrix(projects);
+        List<String> cases = new ArrayList<>(OWN_LIBRARIES);
+        cases.add(matrix.atDepth(5, SDK));
+        cases.add(matrix.atDepth(6, String.join(" ", JUNIT + "6.1.3", NETTY, JACKSON)));
+        cases.add(matrix.atDepth(7, FABRIC8 + "7.9.0 org.jspecify:jspecify:0.3.0"));
+        for (String own : cases) {
+            matrix.add(own);
+            matrix.add(ours + " " + own);
+            matrix.add(own + " " + ours);
+        }
+        matrix.resolve();
+        for (String own : cases) {
+            List<String> before = matrix.resolved(own);
+            for (String both : List.of(ours + " " + own, own + " " + ours)) {
+                assertThat(matrix.resolved(both))
+                        .as(both)
+                        .containsAll(before)
+                        .filteredOn(each -> !before.contains(each))
+                        .isNotEmpty()
+                        .allMatch(each -> each.endsWith(":test"));
+            }
+        }
+    }
+
+    static Stream<String> versions() {
+        return Sample.of(
+                "users' versions",
+                1,
+                Stream.of(
+                        FABRIC8 + "6.13.5 " + JUNIT + "5.9.3",
+                        FABRIC8 + "7.9.0 " + JUNIT + "6.1.3"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("versions")
+    void theLibraryRunsWithTheProjectsVersions(String own) throws IOException {
+        Path project = projects.first();
+        UserProjects.add(project, own);
+        assertPassed(1, projects.maven(project, "test"));
+    }
+
+    static Stream<String> conflicts() {
+        return Sample.of(
+                "version conflicts",
+                1,
+                Stream.of(
+                        "io.fabric8:kubernetes-client-api:7.5.2",
+                        "org.junit.platform:junit-platform-launcher:6.1.3",
+                        NETTY,
+                        VERTX,
+                        JACKSON));
+    }
+
+    @ParameterizedTest
+    @MethodSource("conflicts")
+    void aConflictNamesTheBomThatCuresIt(String own) throws IOException {
+        Path project = projects.first();
+        UserProjects.add(project, own);
+        String output = projects.maven(project, "test").output();
+        var advice = Pattern.compile("the class path mixes (.*): import the BOM (.*) in your build").matcher(output);
+        assertThat(advice.find()).as(output).isTrue();
+        assertThat(advice.group(1)).contains(own.substring(own.lastIndexOf(':') + 1));
+
+        String bom = UserProjects.dependencies(advice.group(2).replaceAll(" and the BOM|$", ":import:pom"));
+        UserProjects.edit(
+                project.resolve("pom.xml"),
+                "<dependencies>",
+                "<dependencyManagement>$0" + bom + "</dependencies></dependencyManagement>$0");
+        assertPassed(1, projects.maven(project, "test"));
+    }
+}
