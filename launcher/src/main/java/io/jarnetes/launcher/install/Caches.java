@@ -90,7 +90,7 @@ record Caches(Path jar) {
         Platform.current().rename(trained, file(cache));
     }
 
-    private static String lastBytes(Path file, int count) throws IOException {
+    static String lastBytes(Path file, int count) throws IOException {
         try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
             byte[] bytes = new byte[count];
             in.seek(in.length() - count);

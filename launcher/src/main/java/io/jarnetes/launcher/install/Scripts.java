@@ -32,7 +32,7 @@ final class Scripts {
                     "kube-controller-manager",
                     "kube-scheduler");
 
-    private static final int MAX_LAUNCHER_BYTES = 64 << 10;
+    static final int MAX_LAUNCHER_BYTES = 64 << 10;
     private static final String INSTALLED = "-D" + Installation.PROPERTY + "=true";
 
     /** A package can be moved, and linked to. The usual call needs no process to find it. */
@@ -106,7 +106,8 @@ final class Scripts {
             for (String program : PROGRAMS) {
                 scripts.setAsideIfForeign(dir.resolve(program));
             }
-            scripts.write(dir, UserShell.SH, program -> sh(head, program));
+            Path jar = Path.of(System.getProperty("java.class.path"));
+            scripts.write(dir, UserShell.SH, program -> sh(head, program, jar));
         } catch (IOException e) {
             System.err.println("jarnetes: can't install in " + dir + ": " + Sentence.of(e));
             System.exit(1);
@@ -147,7 +148,10 @@ final class Scripts {
         write(
                 installation.folder(),
                 shell,
-                program -> shell == UserShell.CMD ? cmd(installation, program) : sh(head, program));
+                program ->
+                        shell == UserShell.CMD
+                                ? cmd(installation, program)
+                                : sh(head, program, installation.jar()));
     }
 
     private void write(Path dir, UserShell shell, UnaryOperator<String> text) throws IOException {
@@ -193,8 +197,9 @@ final class Scripts {
         return text + String.join("\n", JvmFlags.resource("launch.sh")) + "\n";
     }
 
-    private static String sh(String head, String program) {
+    private static String sh(String head, String program, Path jar) {
         return head
+                + SavedHelp.lines(program, jar)
                 + (program.equals("jarnetes")
                         ? RUN_JARNETES
                         : "run_jar %1$s %1$s \"$@\"\n".formatted(program));

@@ -40,7 +40,7 @@ use_cache() {
 
 # flags_for WORDS...: sets jvm_flags and jvm_cache for a command line. Both may be empty.
 flags_for() {
-  local rule list stand_in="${jar%.jar}.aot"
+  local rule list
   set -f # the lists have stars
   jvm_flags='' jvm_cache=''
   is_tuned || return 0
@@ -49,18 +49,13 @@ flags_for() {
     case ${1-} in ${rule%=*}) break ;; esac
   done
   list=${rule#*=}
-  # envtest asks each server for its flags before it starts it. Loading a server's large cache would
-  # cost more than the rest of such a call.
-  case $#:${1-}:${2-} in
-    2:etcd:--help | 2:etcd:--version | 2:kube-*:--help | 2:kube-*:--version) list=cli stand_in='' ;;
-  esac
   eval "jvm_flags=\$jvm_$list"
   # Every class in a cache costs time, and half of etcdctl's are for TLS and JSON.
   case "$* ${ETCDCTL_ENDPOINTS-} ${ETCDCTL_CACERT:+https:} ${ETCDCTL_WRITE_OUT-}" in
     etcdctl*https:* | etcdctl*--cacert* | etcdctl*json*) list=etcdctl-tls ;;
   esac
   # The cache of `up` has no suffix, and stands in for missing ones.
-  use_cache "${jar%.jar}-$list.aot" || use_cache "$stand_in" || return 0
+  use_cache "${jar%.jar}-$list.aot" || use_cache "${jar%.jar}.aot" || return 0
   jvm_flags="$jvm_flags $jvm_with_cache"
 }
 

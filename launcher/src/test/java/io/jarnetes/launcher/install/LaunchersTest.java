@@ -21,6 +21,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which flags and caches the launchers give to the JVM. */
@@ -149,15 +150,17 @@ class LaunchersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"etcd --help", "kube-apiserver --help", "kube-apiserver --version"})
-    void aQuestionToAServerStartsLikeAShortCommand(String words) throws IOException {
-        assertThat(List.of(cache("up"), cache("etcd"), cache("apiserver")))
-                .doesNotContainAnyElementsOf(arguments("", words));
-        String small = cache("cli");
-        assertThat(arguments("", words))
-                .containsSequence(new JvmFlags().get("cli"))
-                .contains(small);
-        assertThat(arguments("", words + "=false")).doesNotContain(small);
+    @CsvSource({"etcd,--unsafe-no-fsync", "kube-apiserver,--secure-port"})
+    void theHelpThatEnvtestReadsNeedsNoJvmUntilTheJarChanges(String program, String flag)
+            throws Exception {
+        jar = install("1".repeat(64), UserShell.SH);
+        String help = Shell.quoted(bin + "/" + program) + " --help";
+        assertThat(tools.ok("PATH= " + help)).containsPattern("(?m)^\\s*" + flag);
+        assertThat(tools.ok(help + " more")).endsWith("\n--help\nmore\n");
+        // A launcher that is too long would be taken for upstream's program.
+        assertThat(Files.size(bin.resolve(program))).isLessThan(Scripts.MAX_LAUNCHER_BYTES);
+        FakeJava.jar(jar, "2".repeat(64));
+        assertThat(tools.ok(help)).endsWith(program + "\n--help\n");
     }
 
     @Test

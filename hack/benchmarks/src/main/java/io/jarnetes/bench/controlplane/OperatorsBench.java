@@ -107,23 +107,17 @@ public final class OperatorsBench {
         Programs programs = run.programs();
         double ours = 0;
         double theirs = 0;
-        double asServer = 0;
+        double withJvm = 0;
         for (String name : List.of("etcd", "kube-apiserver")) {
             ours += helpCpuMillis(List.of(programs.cache().resolve("bin", name).toString()));
             theirs += helpCpuMillis(List.of(programs.upstream(name)));
-            asServer +=
-                    helpCpuMillis(
-                            Processes.plus(
-                                    programs.javaFor(name),
-                                    "-jar",
-                                    programs.jar().toString(),
-                                    name));
+            withJvm += helpCpuMillis(programs.ours(name).command());
         }
         figures.add("operators.probes.cpu", "ms", true, ours);
         figures.add("operators.probes.cpu", "ms", false, theirs);
-        Figures own = figures.besideItself("ours with the servers' JVM flags and caches");
+        Figures own = figures.besideItself("`jarnetes PROGRAM --help`, which starts a JVM");
         own.add("operators.probes.cpu.ours", "ms", true, ours);
-        own.add("operators.probes.cpu.ours", "ms", false, asServer);
+        own.add("operators.probes.cpu.ours", "ms", false, withJvm);
     }
 
     /** Java can't tell the CPU time of a process that has ended, but a shell can. */

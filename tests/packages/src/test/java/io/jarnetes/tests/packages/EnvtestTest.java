@@ -28,6 +28,8 @@ class EnvtestTest {
                 set -e
                 unset TEST_ASSET_ETCD TEST_ASSET_KUBE_APISERVER
                 "$TOP/hack/install" "$KUBEBUILDER_ASSETS"
+                cd "$KUBEBUILDER_ASSETS"
+                for name in etcd kube-apiserver; do diff <(./$name --help) <(./jarnetes $name --help); done
                 cd "$TOP/tests/tools/envtest"
                 "$SUITE" -test.v -test.failfast
                 """;
