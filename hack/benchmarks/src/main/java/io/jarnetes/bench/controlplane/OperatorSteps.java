@@ -106,8 +106,10 @@ final class OperatorSteps implements AutoCloseable {
         return repeatUntil(words, "GET", DEFINITIONS + "/pools." + group, "");
     }
 
-    /** Completes with the time from the next CRD's first event to the first with a condition. */
-    CompletableFuture<Double> watchConditions() throws IOException {
+    /** When a watch got a CRD's first event, and the first with a condition. */
+    record Seen(long addedNanos, long conditionNanos) {}
+
+    CompletableFuture<Seen> watchConditions() throws IOException {
         RemoteResponse watch = send("GET", DEFINITIONS + "?watch=true&resourceVersion=0", "");
         connect();
         return CompletableFuture.supplyAsync(
@@ -122,7 +124,7 @@ final class OperatorSteps implements AutoCloseable {
                         while (!event.contains(CONDITION)) {
                             event = events.next();
                         }
-                        return Processes.millisSince(added);
+                        return new Seen(added, System.nanoTime());
                     }
                 },
                 Thread.ofPlatform().daemon()::start);

@@ -38,10 +38,11 @@ public final class OperatorsBench {
         inNewClusters(
                 Section.BUSY_CRD,
                 """
-                A new cluster's first CRD beside %d busy loops, until a client sees a condition: from
-                the request (`crd`), from its response (`gap`, which `kubectl wait` can fall into), and
-                from the first event of another client's watch (`gap.watched`). Jarnetes responds only
-                when the conditions are there, so its `gap` is the time of one GET.
+                A new cluster's first CRD beside %d busy loops. `gap` is the time from the response until
+                a watch gets a condition; the creator's `kubectl wait` can fall into it. Jarnetes delays
+                its response to close that gap, so `gap.watched` begins with the watch's first event
+                instead. `crd` and `polled` end when a GET has returned a condition, and begin with the
+                request and with its response.
                 """
                         .formatted(busyLoops),
                 this::busyDefinition);
@@ -95,12 +96,17 @@ public final class OperatorsBench {
         for (int i = 0; i < busyLoops; i++) {
             cluster.spawn("busy", List.of("sh", "-c", "while :; do :; done"));
         }
-        CompletableFuture<Double> watched = steps.watchConditions();
+        CompletableFuture<OperatorSteps.Seen> watch = steps.watchConditions();
         double created = steps.create(GROUP, "");
-        double gap = steps.awaitConditions(GROUP);
-        figures.add("operators.busy.crd", "ms", cluster.our(), created + gap);
+        long responded = System.nanoTime();
+        double polled = steps.awaitConditions(GROUP);
+        OperatorSteps.Seen seen = watch.join();
+        double gap = Math.max(0, seen.conditionNanos() - responded) / 1e6;
+        double watched = (seen.conditionNanos() - seen.addedNanos()) / 1e6;
         figures.add("operators.busy.gap", "ms", cluster.our(), gap);
-        figures.add("operators.busy.gap.watched", "ms", cluster.our(), watched.join());
+        figures.add("operators.busy.gap.watched", "ms", cluster.our(), watched);
+        figures.add("operators.busy.crd", "ms", cluster.our(), created + polled);
+        figures.add("operators.busy.polled", "ms", cluster.our(), polled);
     }
 
     private void probe(Figures figures) throws IOException, InterruptedException {
