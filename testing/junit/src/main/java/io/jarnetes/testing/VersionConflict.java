@@ -37,8 +37,11 @@ final class VersionConflict {
     private static final List<Library> LIBRARIES =
             List.of(
                     // Vert.x 4 brings a Jackson that may be too old for Fabric8 7.
-new Library(
-                            "io.vertx", "io.vertx:vertx-core", "[34]\\..*", FABRIC8_BOM + "7.9.0 and the BOM " + JACKSON_BOM),
+                    new Library(
+                            "io.vertx",
+                            "io.vertx:vertx-core",
+                            "[34]\\..*",
+                            FABRIC8_BOM + "7.9.0 and the BOM " + JACKSON_BOM),
                     new Library(
                             "io.netty",
                             "io.netty:netty-common",

@@ -237,11 +237,15 @@ class JavaProjectsTest {
         Path project = projects.first();
         UserProjects.add(project, own);
         String output = projects.maven(project, "test").output();
-        var advice = Pattern.compile("the class path mixes (.*): import the BOM (.*) in your build").matcher(output);
+        var advice =
+                Pattern.compile("the class path mixes (.*): import the BOM (.*) in your build")
+                        .matcher(output);
         assertThat(advice.find()).as(output).isTrue();
         assertThat(advice.group(1)).contains(own.substring(own.lastIndexOf(':') + 1));
 
-        String bom = UserProjects.dependencies(advice.group(2).replaceAll(" and the BOM|$", ":import:pom"));
+        String bom =
+                UserProjects.dependencies(
+                        advice.group(2).replaceAll(" and the BOM|$", ":import:pom"));
         UserProjects.edit(
                 project.resolve("pom.xml"),
                 "<dependencies>",
