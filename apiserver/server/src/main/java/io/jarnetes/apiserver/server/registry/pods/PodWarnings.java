@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 
 /** Warnings about pods and pod templates that are valid, but look like mistakes. */
-final class PodWarnings {
+public final class PodWarnings {
 
     /** Each pair of ports or paths can conflict, so a large pod could have billions of warnings. */
     static final int MAX_CONFLICTS = 100;
@@ -68,7 +68,7 @@ final class PodWarnings {
      * @param pod a pod or a template, with metadata and spec
      * @param path the path of the template, with a dot at its end; empty for a pod
      */
-    static List<String> of(JsonNode pod, String path) {
+    public static List<String> of(JsonNode pod, String path) {
         PodWarnings warnings = new PodWarnings(pod, path);
         if (path.isEmpty()) {
             name(Trees.name(pod), "the Pod's hostname", warnings.warnings);
