@@ -93,6 +93,7 @@ final class JavaTestsBench {
     }
 
     private Stream<String> libraries(String scope) throws IOException {
-        return Stream.of(Files.readString(target.resolve(scope + ".classpath")).strip().split(":"));
+        return Stream.of(Files.readString(target.resolve(scope + ".classpath")).strip().split(":"))
+                .filter(file -> file.endsWith(".jar"));
     }
 }
