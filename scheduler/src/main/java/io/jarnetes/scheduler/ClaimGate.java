@@ -40,8 +40,16 @@ final class ClaimGate {
                             .handle(Informer.Handler.of(_ -> queue.moveRefusedBy(PLUGIN)));
         }
         return PodResourceClaim.all(pod).stream()
-                .filter(PodResourceClaim::needed)
-                .allMatch(this::isUsable);
+                        .filter(PodResourceClaim::needed)
+                        .allMatch(this::isUsable)
+                || isNoLongerServed();
+    }
+
+    /** The API server may have restarted with other flags. A working watch saves the question. */
+    private boolean isNoLongerServed() {
+        return claims != null
+                && !claims.watching()
+                && !informers.isServed(Resource.RESOURCE_CLAIMS);
     }
 
     private boolean isUsable(PodResourceClaim wanted) {

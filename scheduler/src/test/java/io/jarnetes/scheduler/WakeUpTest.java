@@ -8,6 +8,8 @@ import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.tests.support.Eventually;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -187,5 +189,24 @@ class WakeUpTest {
         world.pod("p", "1", ", resourceClaims: [{name: gpu, resourceClaimName: c}]");
         world.settle();
         assertThat(world.where("p")).isEqualTo("a");
+    }
+
+    @Test
+    void nothingWaitsForResourceClaimsThatAreNoLongerServed() {
+        String claims = ", resourceClaims: [{name: gpu, resourceClaimName: c}]";
+        waiting("100m", claims);
+        AtomicBoolean refused = new AtomicBoolean();
+        world.server()
+                .refuse(ask -> {
+                    if (!ask.resource().plural().equals("resourceclaims")) {
+                        return null;
+                    }
+                    refused.set(true);
+                    return ApiException.of(404, Json.of("reason", "NotFound"));
+                });
+        world.server().breakWatches();
+        Eventually.until("a refused watch", refused::get);
+        world.pod("later", "100m", claims);
+        Eventually.until("a node", () -> world.where("later").equals("a"));
     }
 }

@@ -8,10 +8,14 @@ import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.OwnerReference;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.parts.PodResourceClaim;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -23,16 +27,26 @@ final class GeneratedClaims {
     private static final String ACCOUNT = "resource-claim-controller";
     private static final String NAME_IN_POD = "resource.kubernetes.io/pod-claim-name";
     private static final int MAX_PREFIX_LENGTH = 57;
+    private static final String BY_POD = "pod-uid";
 
     private final ApiClient client;
     private final EventRecorder events;
     private final Informer claims;
     private final Informer templates;
 
+    /** The names of the claims that were created last, by pod key and name within the pod. */
+    private final Map<String, Map<String, String>> created = new HashMap<>();
+
     GeneratedClaims(ControllerContext context, Informer claims, Informer templates) {
         this.client = context.client(ACCOUNT);
         this.events = context.events("resource_claim", ACCOUNT);
-        this.claims = claims;
+        this.claims =
+                claims.index(
+                        BY_POD,
+                        claim ->
+                                Stream.ofNullable(claim.controller())
+                                        .map(OwnerReference::uid)
+                                        .toList());
         this.templates = templates;
     }
 
@@ -60,20 +74,31 @@ final class GeneratedClaims {
         }
     }
 
+    void forget(String podKey) {
+        created.remove(podKey);
+    }
+
     private static void note(ObjectNode pod, String name, String claim) {
         Trees.children(Trees.child(pod, "status"), "resourceClaimStatuses")
                 .removeIf(each -> Trees.text(each, "name").equals(name))
                 .add(Json.of("name", name, "resourceClaimName", claim));
     }
 
-    /** Asks the server, because the informer may not have a claim that was just created. */
     private Optional<KubeObject> find(PodResourceClaim wanted) {
-        ObjectNode list = client.get(Resource.RESOURCE_CLAIMS.path(wanted.pod().namespace()));
-        return Trees.objects(list, "items").stream()
-                .map(KubeObject::of)
-                .filter(claim -> claim.controlledBy(wanted.pod().uid()))
+        return claims.byIndex(BY_POD, wanted.pod().uid()).stream()
+                .filter(claim -> claim.namespace().equals(wanted.pod().namespace()))
                 .filter(claim -> claim.annotation(NAME_IN_POD).equals(wanted.name()))
-                .findFirst();
+                .findFirst()
+                .or(() -> justCreated(wanted));
+    }
+
+    /** Asks the server, because the informer may not have the claim yet. */
+    private Optional<KubeObject> justCreated(PodResourceClaim wanted) {
+        return Optional.ofNullable(created.get(wanted.pod().key()))
+                .map(names -> names.get(wanted.name()))
+                .flatMap(name ->
+                        client.find(Resource.RESOURCE_CLAIMS, wanted.pod().namespace(), name))
+                .filter(claim -> claim.controlledBy(wanted.pod().uid()));
     }
 
     private Optional<KubeObject> create(PodResourceClaim wanted) {
@@ -87,8 +112,11 @@ final class GeneratedClaims {
             return Optional.empty();
         }
         try {
-            return Optional.of(
-                    client.create(Resource.RESOURCE_CLAIMS, namespace, claim(wanted, template)));
+            KubeObject claim =
+                    client.create(Resource.RESOURCE_CLAIMS, namespace, claim(wanted, template));
+            created.computeIfAbsent(wanted.pod().key(), _ -> new HashMap<>())
+                    .put(wanted.name(), claim.name());
+            return Optional.of(claim);
         } catch (ApiException e) {
             if (e.namespaceTerminating()) {
                 return Optional.empty();

@@ -60,8 +60,11 @@ public final class ResourceClaimController {
                             follow(Resource.RESOURCE_CLAIMS, this::claimChanged),
                             follow(Resource.RESOURCE_CLAIM_TEMPLATES, this::templateChanged));
         }
-        if (generated != null) {
-            pods.get(key).map(Pod::new).ifPresent(generated::reconcile);
+        GeneratedClaims claims = generated;
+        if (claims != null) {
+            pods.get(key)
+                    .map(Pod::new)
+                    .ifPresentOrElse(claims::reconcile, () -> claims.forget(key));
         }
     }
 

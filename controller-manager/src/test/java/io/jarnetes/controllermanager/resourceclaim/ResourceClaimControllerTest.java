@@ -3,8 +3,10 @@ package io.jarnetes.controllermanager.resourceclaim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.controllermanager.framework.World;
+import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.TestObjects;
+import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.parts.PodResourceClaim;
 import org.junit.jupiter.api.AutoClose;
@@ -65,5 +67,18 @@ class ResourceClaimControllerTest {
                                 "{'status': {'phase': 'Succeeded'}}"));
         world.settle();
         assertThat(world.names(Resource.RESOURCE_CLAIMS)).isEmpty();
+    }
+
+    @Test
+    void aLateInformerCausesNeitherASecondClaimNorAList() {
+        pod();
+        world.server().hold(Resource.RESOURCE_CLAIMS);
+        world.server()
+                .refuse(ask ->
+                        ask.toString().equals("GET resourceclaims ns/")
+                                ? ApiException.of(403, Json.of("reason", "Forbidden"))
+                                : null);
+        template();
+        assertThat(claim().name()).startsWith("p-gpu-");
     }
 }

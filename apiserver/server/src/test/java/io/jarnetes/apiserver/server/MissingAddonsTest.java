@@ -121,7 +121,7 @@ class MissingAddonsTest {
             String claims =
                     SERVER + ", 'resourceClaims': [{'name': 'a', 'resourceClaimName': 'b'}]";
             assertThat(create(client, APPS + "deployments", "{" + replicas(claims) + "}"))
-                    .contains("allocates no devices", "waits until they exist");
+                    .contains("allocates no devices", "gets a node without devices");
             assertThat(
                             create(
                                     client,

@@ -164,6 +164,10 @@ public final class Informer implements Activity, AutoCloseable {
         return number(reflector.delivered()) < revision && !reflector.failing();
     }
 
+    public boolean watching() {
+        return reflector.watching();
+    }
+
     /** Tries again at once if it has failed, for a caller who knows that the server is back. */
     public void reconnect() {
         reflector.reconnect();

@@ -44,8 +44,8 @@ public final class Informers implements AutoCloseable {
     }
 
     /**
-     * Asks the API server whether it has a resource that its flags can turn off. An informer of
-     * such a resource would keep asking for it.
+     * Asks the API server whether it has a resource that its flags can turn off. This avoids
+     * starting an informer that would retry for ever.
      */
     public boolean isServed(Resource resource) {
         try {

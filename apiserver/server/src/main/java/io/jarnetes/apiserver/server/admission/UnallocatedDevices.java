@@ -39,6 +39,6 @@ final class UnallocatedDevices {
                 ? Optional.empty()
                 : Optional.of(
                         CAUSE
-                                + ": a Pod with resourceClaims waits until they exist, and then gets a node without them");
+                                + ": a Pod with resourceClaims gets a node without devices, and may first wait for its claims to exist");
     }
 }
