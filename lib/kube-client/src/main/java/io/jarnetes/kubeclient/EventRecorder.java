@@ -8,6 +8,7 @@ import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.parts.ObjectReference;
+import io.jarnetes.kubemodel.syntax.NameRules;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,8 +30,6 @@ import tools.jackson.databind.node.ObjectNode;
  * occurred. The wait ends for a warning, after half a minute, and when the queue is half full.
  */
 public final class EventRecorder implements AutoCloseable {
-
-    private static final int MAX_NAME_LENGTH = 253;
 
     /** Which of the two Event APIs is written. */
     public enum Style {
@@ -284,13 +283,13 @@ public final class EventRecorder implements AutoCloseable {
 
     /**
      * The object's name and the time in nanoseconds, in hexadecimal; as upstream, a UUID if that is
-     * too long.
+     * not a valid name.
      */
     private String name(String about) {
         Instant now = clock.instant();
         long nanos = now.getEpochSecond() * 1_000_000_000L + now.getNano();
         String name = about + "." + Long.toHexString(nanos);
-        return name.length() <= MAX_NAME_LENGTH ? name : UUID.randomUUID().toString();
+        return NameRules.dns1123Subdomain(name).isEmpty() ? name : UUID.randomUUID().toString();
     }
 
     /** Events that aren't written yet are lost, but those that had to wait get a few seconds. */

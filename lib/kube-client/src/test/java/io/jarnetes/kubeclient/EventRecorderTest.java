@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class EventRecorderTest {
     @AutoClose private final FakeCluster cluster = new FakeCluster(1, List.of());
@@ -33,10 +35,12 @@ class EventRecorderTest {
         }
     }
 
-    @Test
-    void theEventOfAnObjectWithTheLongestNameHasAValidName() {
+    @ParameterizedTest
+    @CsvSource({"a, 253", "system:a, 1"})
+    void theEventOfAnyObjectHasAValidName(String part, int times) {
         try (EventRecorder events = recorder()) {
-            events.record(Json.of("name", "a".repeat(253)), "Normal", "Scheduled", "Binding", "");
+            events.record(
+                    Json.of("name", part.repeat(times)), "Normal", "Scheduled", "Binding", "");
             cluster.settle();
             String name = cluster.store().list(Resource.EVENTS_V1, "default").getFirst().name();
             assertThat(NameRules.dns1123Subdomain(name)).isEmpty();
