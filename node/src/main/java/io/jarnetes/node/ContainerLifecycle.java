@@ -131,7 +131,6 @@ final class ContainerLifecycle {
 
     /** Whether the container has just been stopped, to start again whatever its restart policy. */
     private boolean stopsForChange(boolean resizes) {
-
         boolean newImage =
                 context.checks()
                         && container.role() != Role.INIT

@@ -73,6 +73,7 @@ class WritesAreReadableTest {
     private static final Pattern UPSTREAMS_500 =
             Pattern.compile(
                     "\"message\":\"(failed to create typed patch object|failed to convert new object"
+                            + "|failed to prune fields: .*failed to convert"
                             + "|map: .* does not contain declared merge key)");
 
     @TempDir Path dir;
