@@ -1,10 +1,12 @@
 package io.jarnetes.apiserver.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.jarnetes.apiserver.server.storage.FakeEtcdKv;
 import io.jarnetes.tests.support.Eventually;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,7 +68,9 @@ class EmulatedVersionTest {
                         dir,
                         etcd,
                         "--emulated-version=1.33",
-                        "--runtime-config=resource.k8s.io/v1beta1=true")) {
+                        "--runtime-config=resource.k8s.io/v1beta1=true",
+                        "--runtime-config=admissionregistration.k8s.io/v1/validatingadmissionpolicies=false")) {
+            bindsAHiddenPolicy(api);
             assertThat(api.ok("POST", MAPS, NAMED).has("immutable")).isFalse();
             assertThat(api.call("GET", claims.formatted("v1"), "").status()).isEqualTo(404);
             JsonNode claim =
@@ -77,6 +81,28 @@ class EmulatedVersionTest {
             assertThat(claim.at("/spec/devices/requests/0/deviceClassName").asString())
                     .isEqualTo("gpu");
         }
+    }
+
+    /** The check of a user's permissions for the parameters looks for the policy. */
+    private static void bindsAHiddenPolicy(ReadyApi api) {
+        api.ok(
+                "POST",
+                "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings",
+                "{'metadata':{'name':'eve'},'roleRef':{'kind':'ClusterRole','name':'cluster-admin'},'subjects':[{'kind':'User','name':'eve'}]}");
+        Map<String, String> eve =
+                Map.of("Authorization", "Bearer eve", "Content-Type", "application/json");
+        String binding =
+                """
+                {"metadata":{"name":"a"},"spec":{"policyName":"a","validationActions":["Deny"],
+                "paramRef":{"parameterNotFoundAction":"Allow","name":"a"}}}
+                """;
+        String path = ADMISSION + "validatingadmissionpolicybindings";
+        Eventually.until(
+                "a binding",
+                () ->
+                        assertDoesNotThrow(() -> api.client.call("POST", path, eve, binding))
+                                        .status()
+                                == 201);
     }
 
     private static void addPolicy(ReadyApi api) {

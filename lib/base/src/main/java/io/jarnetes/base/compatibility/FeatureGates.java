@@ -7,26 +7,37 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Checks {@code --feature-gates}. No gate has an effect here, so each one that differs from its
- * default gets a warning.
+ * default, in the emulated version or in ours, gets a warning.
  */
 final class FeatureGates {
+    /** These features follow the emulated version, because it hides their APIs. */
+    private static final Set<String> EMULATED =
+            Set.of("DynamicResourceAllocation", "MutatingAdmissionPolicy", "VolumeAttributesClass");
 
     /**
      * @param locked whether it can't be changed from its default
+     * @param actual the value that Jarnetes follows
      */
-    private record Gate(boolean initial, boolean locked) {}
+    private record Gate(boolean initial, boolean locked, boolean actual) {}
 
     private final Map<String, Gate> known = new HashMap<>();
-    private final Map<String, Boolean> changed = new LinkedHashMap<>();
+    private final Map<String, String> warnings = new LinkedHashMap<>();
 
     FeatureGates(EffectiveVersion version) {
         for (String line : ResourceLines.of(FeatureGates.class, "features.txt")) {
             String[] words = line.split(" ", -1);
             String state = words[1 + version.emulated() - EffectiveVersion.OLDEST];
-            known.put(words[0], new Gate(state.startsWith("true"), state.endsWith("!")));
+            String actual = EMULATED.contains(words[0]) ? state : words[words.length - 1];
+            known.put(
+                    words[0],
+                    new Gate(
+                            state.startsWith("true"),
+                            state.endsWith("!"),
+                            actual.startsWith("true")));
         }
     }
 
@@ -51,11 +62,17 @@ final class FeatureGates {
                     "cannot set feature gate %s to %s, feature is locked to %s"
                             .formatted(name, on, gate.initial));
         }
-        // Some beta gates are on and others off, so either value of AllBeta changes some.
-        if (on != gate.initial || name.equals("AllBeta")) {
-            changed.put(name, on);
+        String warning = IgnoredFlags.warning(VersionFlags.GATES, name + "=" + on);
+        if (gate.initial != gate.actual) {
+            warnings.put(
+                    name,
+                    "%s: it stays %s, as in %s"
+                            .formatted(warning, gate.actual, EffectiveVersion.DEFAULT.text()));
+        } else if (on != gate.initial || name.equals("AllBeta")) {
+            // Some beta gates are on and others off, so either value of AllBeta changes some.
+            warnings.put(name, warning);
         } else {
-            changed.remove(name);
+            warnings.remove(name);
         }
     }
 
@@ -69,10 +86,6 @@ final class FeatureGates {
     }
 
     List<String> warnings() {
-        return changed.entrySet().stream()
-                .map(gate ->
-                        IgnoredFlags.warning(
-                                "feature-gates", gate.getKey() + "=" + gate.getValue()))
-                .toList();
+        return List.copyOf(warnings.values());
     }
 }

@@ -65,20 +65,23 @@ public final class VersionFlags {
     private static int minor(
             Flag<List<String>> flag, int first, int last, int usual, List<String> warnings) {
         int chosen = 0;
+        List<String> ignored = new ArrayList<>();
         for (String item : items(flag).reversed()) {
             try {
                 int minor = parse(item, first, last);
                 if (chosen == 0) {
                     chosen = minor;
                 } else if (chosen != minor) {
-                    warnings.add(
+                    ignored.add(
                             IgnoredFlags.warning(flag.name(), item) + ": the last value counts");
                 }
             } catch (IllegalArgumentException e) {
-                warnings.add(IgnoredFlags.warning(flag.name(), item) + ": " + e.getMessage());
+                ignored.add(IgnoredFlags.warning(flag.name(), item) + ": " + e.getMessage());
             }
         }
-        return chosen == 0 ? usual : chosen;
+        int used = chosen == 0 ? usual : chosen;
+        ignored.forEach(warning -> warnings.add(warning + "; using 1." + used));
+        return used;
     }
 
     private static int parse(String item, int first, int last) {

@@ -132,7 +132,8 @@ class ComponentFlagsTest {
     void ignoredValuesGetAWarningUnlessTheyAreTheDefault() throws FlagException {
         assertThat(
                         parse(
-                                        "--profiling",
+                                        "--profiling=false",
+                                        "--disable-http2-serving",
                                         "--requestheader-group-headers=X-Remote-Group",
                                         "--emulated-version=1.36",
                                         "--feature-gates=WatchList=true")

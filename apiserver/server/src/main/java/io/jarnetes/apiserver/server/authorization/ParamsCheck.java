@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.authorization;
 
+import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
@@ -69,8 +70,8 @@ public record ParamsCheck(Registry registry, ServedResources served, Authorizer 
     private void binding(Write write, String policyName, Field reference) {
         String policies = write.resource().resource().replace("policybindings", "policies");
         ObjectNode policy =
-                registry.store(write.resource().group(), policies)
-                        .find("", policyName)
+                registry.find(new GroupResource(write.resource().group(), policies), "")
+                        .flatMap(store -> store.find("", policyName))
                         .orElse(null);
         JsonNode kind = Trees.at(policy, "spec", "paramKind");
         String verb = reference.at("name").empty() ? "list" : "get";

@@ -9,7 +9,7 @@ import java.util.Set;
  */
 final class AbsentFlags {
 
-    private static final Set<String> OFF = Set.of("", "false", "0", "[]");
+    private static final Set<String> OFF = Set.of("", "false", "0");
 
     private AbsentFlags() {}
 

@@ -5,8 +5,10 @@ import io.jarnetes.apiserver.schema.ResourceTable;
 import io.jarnetes.apiserver.schema.VersionOrder;
 import io.jarnetes.base.compatibility.EffectiveVersion;
 import io.jarnetes.base.flags.IgnoredFlags;
+import io.jarnetes.text.GoStrconv;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -93,22 +95,48 @@ public record RuntimeConfig(
     }
 
     private boolean isOn(String key) {
-        return settings.getOrDefault(key, "false").matches("(?i)|1|t|true");
+        return value(key).orElse(false);
     }
 
-    /** Warns of keys that ask for an API which isn't served. */
+    /** Empty if it isn't a boolean. Upstream refuses that, but our earlier releases started. */
+    private Optional<Boolean> value(String key) {
+        String word = settings.getOrDefault(key, "");
+        try {
+            return Optional.of(
+                    word.isEmpty() || GoStrconv.parseBool(word.toLowerCase(Locale.ROOT)));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Warns of invalid values, and of keys that name an API which isn't there. */
     List<String> warnings() {
         List<String> warnings = new ArrayList<>();
         for (String key : new TreeSet<>(settings.keySet())) {
-            if (isOn(key)
-                    && !WIDE_KEYS.contains(key)
-                    && served().all().stream().noneMatch(each -> keys(each).contains(key))) {
+            if (value(key).isEmpty()) {
                 warnings.add(
-                        IgnoredFlags.warning("runtime-config", key + "=true")
+                        "--runtime-config=%s=%s counts as false: the value must be true or false"
+                                .formatted(key, settings.get(key)));
+            } else if (!WIDE_KEYS.contains(key) && isMissing(key)) {
+                warnings.add(
+                        IgnoredFlags.warning("runtime-config", key + "=" + isOn(key))
                                 + ", which has no such API for "
                                 + version.text());
             }
         }
         return warnings;
+    }
+
+    /** Old scripts switch off removed versions, but an unknown resource is probably a typo. */
+    private boolean isMissing(String key) {
+        if (isOn(key)) {
+            return !has(served(), key);
+        }
+        String parent = key.substring(0, Math.max(0, key.lastIndexOf('/')));
+        return has(ResourceTable.known(), parent) && !has(ResourceTable.known(), key);
+    }
+
+    private static boolean has(ResourceTable table, String key) {
+        return table.all().stream().anyMatch(each -> keys(each).contains(key));
     }
 }

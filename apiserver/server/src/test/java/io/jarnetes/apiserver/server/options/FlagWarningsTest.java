@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FlagWarningsTest {
@@ -24,6 +25,8 @@ class FlagWarningsTest {
                 "storage-initialization-timeout=60s shutdown-watch-termination-grace-period=0",
                 "emulated-version=1.36 min-compatibility-version=1.33",
                 "emulated-version=",
+                "profiling=false enable-aggregator-routing permit-address-sharing",
+                "runtime-config=batch/v1/cronjobs=false,/v1/pods=0",
                 "feature-gates=WatchList=false,WatchList=true,AllAlpha=false",
                 "runtime-config=api/all=true,api/v1=true,resource.k8s.io/v1beta1,gone/v1=false"
             })
@@ -34,7 +37,8 @@ class FlagWarningsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "profiling=false",
+                "contention-profiling=true",
+                "runtime-config=batch/v1/cronjob=false",
                 "watch-cache=false",
                 "delete-collection-workers=2",
                 "log-flush-frequency=often",
@@ -69,10 +73,25 @@ class FlagWarningsTest {
     void gatesHaveTheDefaultsAndLocksOfTheEmulatedVersion() throws FlagException {
         assertThat(
                         warnings(
-                                "emulated-version=1.33 feature-gates=WatchList=false,ImageVolume=true,JobManagedBy=false"))
+                                "emulated-version=1.33 feature-gates=WatchList=false,ImageVolume=true,JobManagedBy=false,VolumeAttributesClass=false"))
                 .filteredOn(text -> text.startsWith("--feature-gates"))
                 .containsExactly(
-                        "--feature-gates=ImageVolume=true has no effect in Jarnetes",
+                        "--feature-gates=WatchList=false has no effect in Jarnetes: it stays true, as in 1.36",
+                        "--feature-gates=ImageVolume=true has no effect in Jarnetes: it stays true, as in 1.36",
                         "--feature-gates=JobManagedBy=false has no effect in Jarnetes");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    disabled-metrics=a disabled-metrics=b | --disabled-metrics=a,b has no effect
+                    runtime-config=batch/v1/cronjobs=yes  | cronjobs=yes counts as false
+                    runtime-config=api/beta=on            | api/beta=on counts as false
+                    emulated-version=1.32                 | ; using 1.36
+                    """)
+    void aWarningSaysHowTheValueWasRead(String words, String part) throws FlagException {
+        assertThat(warnings(words)).singleElement().asString().contains(part);
     }
 }
