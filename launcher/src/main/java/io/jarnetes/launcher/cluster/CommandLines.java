@@ -35,9 +35,9 @@ public final class CommandLines {
     public static final String NEW_CLUSTER = "--initial-cluster-state=new";
     public static final String EXISTING_CLUSTER = "--initial-cluster-state=existing";
 
-    private static final String SERVICE_RANGE_FLAG = "--service-cluster-ip-range=" + SERVICE_RANGE;
+    static final String SERVICE_RANGE_FLAG = "--service-cluster-ip-range=" + SERVICE_RANGE;
     private static final String PLAIN_LOOPBACK = "--permit-plain-loopback";
-    private static final String IDENTITY = "--leader-elect-identity";
+    static final String IDENTITY = "--leader-elect-identity";
     private static final String SIMULATED_NODES = "--simulated-nodes";
     private static final String MISSING_ADDONS = "--missing-addons";
     private static final String ENABLE_PLUGINS = "enable-admission-plugins";
@@ -166,13 +166,18 @@ public final class CommandLines {
         if (options.components().apiOnly()) {
             return lines;
         }
+        ControllerLines controllers = new ControllerLines(options, ports, pki, identity);
         lines.add(
                 new Line(
                         "kube-controller-manager",
                         "kube-controller-manager",
                         extra("kube-controller-manager")
-                                .over(workers.controllerManager(controllerManager()))));
-        lines.add(new Line("kube-scheduler", "kube-scheduler", scheduler()));
+                                .over(workers.controllerManager(controllers.controllerManager()))));
+        lines.add(
+                new Line(
+                        "kube-scheduler",
+                        "kube-scheduler",
+                        controllers.scheduler(extra("kube-scheduler"))));
         if (options.nodes() > 0) {
             lines.add(nodes(nodeNames()));
         }
@@ -345,52 +350,6 @@ public final class CommandLines {
             missing.add(MissingAddons.SECOND_SCHEDULER);
         }
         return missing;
-    }
-
-    private List<String> controllerManager() {
-        List<String> args =
-                new ArrayList<>(
-                        List.of(
-                                "--kubeconfig=" + file("kube-controller-manager.kubeconfig"),
-                                "--bind-address=127.0.0.1",
-                                "--secure-port=" + ports.controllerManager(),
-                                "--client-ca-file=" + file("ca.crt"),
-                                "--use-service-account-credentials=true",
-                                "--service-account-private-key-file="
-                                        + file("service-accounts.key"),
-                                "--root-ca-file=" + file("ca.crt"),
-                                "--cluster-signing-cert-file=" + file("ca.crt"),
-                                "--cluster-signing-key-file=" + file("ca.key"),
-                                "--cluster-name=kubernetes",
-                                "--cluster-cidr=" + POD_RANGE,
-                                SERVICE_RANGE_FLAG,
-                                IDENTITY + "=" + identity,
-                                "--v=" + options.verbosity()));
-        if (options.temporary()) {
-            // Otherwise a test that stops a node would wait up to 10 s after an earlier test's.
-            args.add("--node-eviction-rate=1000");
-        }
-        return args;
-    }
-
-    private List<String> scheduler() {
-        ExtraArgs extra = extra("kube-scheduler");
-        List<String> args =
-                new ArrayList<>(
-                        List.of(
-                                "--kubeconfig=" + file("kube-scheduler.kubeconfig"),
-                                "--bind-address=127.0.0.1",
-                                "--secure-port=" + ports.scheduler(),
-                                "--client-ca-file=" + file("ca.crt"),
-                                IDENTITY + "=" + identity,
-                                "--v=" + options.verbosity()));
-        if (extra.has("config")) {
-            // Readiness and `status` go by this lease, whatever the file says.
-            args.add("--leader-elect=true");
-            args.add("--leader-elect-resource-name=kube-scheduler");
-            args.add("--leader-elect-resource-namespace=kube-system");
-        }
-        return extra.over(args);
     }
 
     Line nodes(List<String> names) {

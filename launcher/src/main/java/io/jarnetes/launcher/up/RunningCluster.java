@@ -1,12 +1,9 @@
 package io.jarnetes.launcher.up;
 
-import io.jarnetes.apiserver.server.KubeApiserver;
-import io.jarnetes.apiserver.server.overrides.Overrides;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.base.probe.Tap;
-import io.jarnetes.controllermanager.KubeControllerManager;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
@@ -29,7 +26,6 @@ import io.jarnetes.launcher.staticpods.StaticPods;
 import io.jarnetes.launcher.temporary.TestControls;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.workers.DockerWorkers;
-import io.jarnetes.node.ControlPlaneNode;
 import io.jarnetes.pki.PkiDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,16 +34,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,20 +58,17 @@ public final class RunningCluster implements AutoCloseable {
     private final AdministratorKey administratorKey;
     private final EtcdMembers members = new EtcdMembers();
     private final ServerTime time = new ServerTime();
-    private final Overrides overrides = new Overrides();
-    private final List<Program> running = new CopyOnWriteArrayList<>();
-    private final Set<String> warned = ConcurrentHashMap.newKeySet();
     private final DockerWorkers workers;
     private final Components components;
     private final Switches switches;
     private final MemberStarts starts;
     private final @Nullable StaticPods staticPods;
+    private final ProgramStarter starter;
 
     /** Ends shortly after the start. Until then, only what a Deployment needs is running. */
     private final CompletableFuture<Void> headStart = new CompletableFuture<>();
 
     private final CompletableFuture<Void> wasReady = new CompletableFuture<>();
-    private Map<String, Supplier<Program>> usualPrograms = Map.of();
     private volatile Instant launched = Instant.EPOCH;
     private @Nullable TestControls tests;
     private @Nullable UpConsole console;
@@ -122,6 +110,19 @@ public final class RunningCluster implements AutoCloseable {
                 manifests == null
                         ? null
                         : new StaticPods(manifests, lines, components, time, progress::notice);
+        ProgramStarter.Parts parts =
+                new ProgramStarter.Parts(
+                        options,
+                        credentials,
+                        members,
+                        starts,
+                        workers,
+                        staticPods,
+                        headStart,
+                        directory.logs(),
+                        time,
+                        progress);
+        this.starter = new ProgramStarter(parts);
     }
 
     /**
@@ -134,7 +135,7 @@ public final class RunningCluster implements AutoCloseable {
             CompletableFuture<Void> stop,
             boolean existing) {
         this.console = console;
-        this.usualPrograms = programs;
+        starter.use(programs);
         try {
             run(stop, notReady, existing);
         } catch (RuntimeException | Error e) {
@@ -167,55 +168,7 @@ public final class RunningCluster implements AutoCloseable {
     }
 
     private Component launch(CommandLines.Line line) {
-        CommandLines.Line current = switches.current(line);
-        return staticPods == null
-                ? begin(current, UnaryOperator.identity())
-                : staticPods.launch(current, this::begin);
-    }
-
-    private Program newProgram(CommandLines.Line line) {
-        return switch (line.program()) {
-            case "etcd" -> starts.program(line.component());
-            case "kube-apiserver" -> new KubeApiserver(members.tap(), overrides);
-            case "kube-controller-manager" -> new KubeControllerManager(headStart);
-            case ControlPlaneNode.NAME ->
-                    new ControlPlaneNode(
-                            pki().kubeconfig(ControlPlaneNode.NAME),
-                            pki().kubeconfig("admin"),
-                            options.components().checkPods(),
-                            Objects.requireNonNull(staticPods));
-            default ->
-                    workers.program(line.component())
-                            .orElseGet(() ->
-                                    Objects.requireNonNull(
-                                                    usualPrograms.get(line.program()),
-                                                    line.program())
-                                            .get());
-        };
-    }
-
-    private Component begin(CommandLines.Line line, UnaryOperator<Program> wrap) {
-        if (line.program().equals("kube-apiserver")) {
-            credentials.keepEncryptionKeys(progress::notice);
-        }
-        Program started = newProgram(line);
-        running.add(started);
-        Component component =
-                Component.start(
-                        starts.launching(line, started),
-                        wrap.apply(started),
-                        directory.logs(),
-                        time,
-                        sentence -> warn(line.program() + ": " + sentence));
-        component.ended().whenComplete((_, _) -> running.remove(started));
-        return component;
-    }
-
-    /** Prints each warning once, although every member and every restart repeats it. */
-    private void warn(String sentence) {
-        if (warned.add(sentence)) {
-            progress.notice("Warning: " + sentence);
-        }
+        return starter.launch(switches.current(line));
     }
 
     private void publishEndpoints() {
@@ -400,6 +353,7 @@ public final class RunningCluster implements AutoCloseable {
     synchronized TestControls tests() {
         requireTemporary();
         if (tests == null) {
+            List<Program> running = starter.running();
             tests =
                     new TestControls(
                             new TestControls.Parts(
@@ -407,7 +361,7 @@ public final class RunningCluster implements AutoCloseable {
                                     lines,
                                     pki(),
                                     switches,
-                                    overrides,
+                                    starter.overrides(),
                                     time.clock(),
                                     dataDir()),
                             new Snapshots(etcdEndpoints(), insecureEtcd() ? null : pki(), running));

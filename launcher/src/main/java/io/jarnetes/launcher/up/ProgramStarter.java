@@ -1,0 +1,122 @@
+package io.jarnetes.launcher.up;
+
+import io.jarnetes.apiserver.server.KubeApiserver;
+import io.jarnetes.apiserver.server.overrides.Overrides;
+import io.jarnetes.base.Program;
+import io.jarnetes.base.ServerTime;
+import io.jarnetes.controllermanager.KubeControllerManager;
+import io.jarnetes.launcher.Progress;
+import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.cluster.CommandLines;
+import io.jarnetes.launcher.cluster.Component;
+import io.jarnetes.launcher.cluster.EtcdMembers;
+import io.jarnetes.launcher.members.MemberStarts;
+import io.jarnetes.launcher.staticpods.StaticPods;
+import io.jarnetes.launcher.workers.DockerWorkers;
+import io.jarnetes.node.ControlPlaneNode;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Creates and starts the program of a component, at its first start and at each restart. */
+final class ProgramStarter {
+
+    /** What the programs need from their cluster. */
+    record Parts(
+            UpOptions options,
+            Credentials credentials,
+            EtcdMembers members,
+            MemberStarts starts,
+            DockerWorkers workers,
+            @Nullable StaticPods staticPods,
+            CompletableFuture<Void> headStart,
+            Path logs,
+            ServerTime time,
+            Progress progress) {}
+
+    private final Parts parts;
+    private final Overrides overrides = new Overrides();
+    private final List<Program> running = new CopyOnWriteArrayList<>();
+    private final Set<String> warned = ConcurrentHashMap.newKeySet();
+    private Map<String, Supplier<Program>> usualPrograms = Map.of();
+
+    ProgramStarter(Parts parts) {
+        this.parts = parts;
+    }
+
+    /** Sets the programs that need nothing from the cluster, by name. */
+    void use(Map<String, Supplier<Program>> programs) {
+        usualPrograms = programs;
+    }
+
+    /** A live list of the programs that run, with the latest start last. */
+    List<Program> running() {
+        return running;
+    }
+
+    /** The tests' tokens and redirects, which outlast a restart of the API server. */
+    Overrides overrides() {
+        return overrides;
+    }
+
+    Component launch(CommandLines.Line line) {
+        StaticPods staticPods = parts.staticPods();
+        return staticPods == null
+                ? begin(line, UnaryOperator.identity())
+                : staticPods.launch(line, this::begin);
+    }
+
+    private Component begin(CommandLines.Line line, UnaryOperator<Program> wrap) {
+        if (line.program().equals("kube-apiserver")) {
+            parts.credentials().keepEncryptionKeys(parts.progress()::notice);
+        }
+        Program started = newProgram(line);
+        running.add(started);
+        Component component =
+                Component.start(
+                        parts.starts().launching(line, started),
+                        wrap.apply(started),
+                        parts.logs(),
+                        parts.time(),
+                        sentence -> warn(line.program() + ": " + sentence));
+        component.ended().whenComplete((_, _) -> running.remove(started));
+        return component;
+    }
+
+    private Program newProgram(CommandLines.Line line) {
+        return switch (line.program()) {
+            case "etcd" -> parts.starts().program(line.component());
+            case "kube-apiserver" -> new KubeApiserver(parts.members().tap(), overrides);
+            case "kube-controller-manager" -> new KubeControllerManager(parts.headStart());
+            case ControlPlaneNode.NAME ->
+                    new ControlPlaneNode(
+                            parts.credentials().pki().kubeconfig(ControlPlaneNode.NAME),
+                            parts.credentials().pki().kubeconfig("admin"),
+                            parts.options().components().checkPods(),
+                            Objects.requireNonNull(parts.staticPods()));
+            default ->
+                    parts.workers()
+                            .program(line.component())
+                            .orElseGet(() ->
+                                    Objects.requireNonNull(
+                                                    usualPrograms.get(line.program()),
+                                                    line.program())
+                                            .get());
+        };
+    }
+
+    /** Prints each warning once, although every member and every restart repeats it. */
+    private void warn(String sentence) {
+        if (warned.add(sentence)) {
+            parts.progress().notice("Warning: " + sentence);
+        }
+    }
+}
