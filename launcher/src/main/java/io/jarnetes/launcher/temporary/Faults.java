@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.temporary;
 
+import io.jarnetes.apiserver.server.overrides.Overrides;
 import io.jarnetes.controllermanager.nodelifecycle.NodeLifecycleController;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
@@ -22,21 +23,27 @@ public final class Faults {
     private static final String NODES = "/api/v1/nodes/";
     private static final String ENDPOINTS = "daemonEndpoints";
 
+    /** Conflicts with controllers pass, but a webhook may answer every write with one. */
+    private static final int WRITE_ATTEMPTS = 20;
+
     private final Running running;
     private final Switches switches;
+    private final Overrides overrides;
     private final Clock clock;
 
     /** Where the simulated nodes serve logs since their last restart; null before the first. */
     private @Nullable JsonNode endpoints;
 
-    Faults(Running running, Switches switches, Clock clock) {
+    Faults(Running running, Switches switches, Overrides overrides, Clock clock) {
         this.running = running;
         this.switches = switches;
+        this.overrides = overrides;
         this.clock = clock;
     }
 
     /** Stops the API server, starts it on the same port, and waits for it and its clients. */
     public synchronized void restartApiServer() {
+        overrides.noteRestart();
         switches.stop("kube-apiserver");
         switches.start("kube-apiserver");
         try (ApiProbe api = running.api()) {
@@ -117,14 +124,18 @@ public final class Faults {
     /** Does nothing if the test has deleted the Node. */
     private static void editStatus(ApiProbe api, String name, Function<Node, ObjectNode> edit) {
         Answer answer;
+        int attempts = 0;
         do {
             answer = api.ask(NODES + name);
             if (answer.ok()) {
                 ObjectNode edited = edit.apply(new Node(KubeObject.of(answer.json())));
                 answer = api.send("PUT", NODES + name + "/status", edited);
             }
-        } while (answer.code() == 409);
-        var _ = Running.found(answer);
+        } while (answer.code() == 409 && ++attempts < WRITE_ATTEMPTS);
+        if (!answer.ok() && answer.code() != 404) {
+            throw new UserException(
+                    "the status of " + name + " can't be written: " + answer.text());
+        }
     }
 
     private String checked(String node) {

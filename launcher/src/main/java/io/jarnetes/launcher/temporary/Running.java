@@ -2,7 +2,6 @@ package io.jarnetes.launcher.temporary;
 
 import io.jarnetes.apiserver.server.KubeApiserver;
 import io.jarnetes.apiserver.server.storage.Storage;
-import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import io.jarnetes.base.Program;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.network.Answer;
@@ -47,17 +46,7 @@ record Running(List<Program> programs, CommandLines lines, PkiDirectory pki) {
 
     /** See {@link KubeApiserver#catchUp}. */
     void catchUp() {
-        await("the API server to catch up with etcd", this::caughtUp);
-    }
-
-    private boolean caughtUp() {
-        try {
-            latest(KubeApiserver.class).ifPresent(KubeApiserver::catchUp);
-            return true;
-        } catch (StorageException e) {
-            // The cache waits only a few seconds for etcd, which a busy machine may exceed.
-            return false;
-        }
+        latest(KubeApiserver.class).ifPresent(KubeApiserver::catchUp);
     }
 
     /** Waits until the API server's and the controllers' informers have listed again. */

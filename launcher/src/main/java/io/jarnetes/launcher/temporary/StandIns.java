@@ -54,7 +54,7 @@ public final class StandIns {
     }
 
     /**
-     * Leads a Service's webhooks to a port on loopback.
+     * Redirects a Service's webhooks to a port on loopback.
      *
      * @param argument {@code NAMESPACE/NAME PORT}
      * @return the folder with {@code tls.crt} and {@code tls.key}, relative to the data directory

@@ -51,7 +51,7 @@ public final class TestControls implements AutoCloseable {
 
     public synchronized Faults faults() {
         if (faults == null) {
-            faults = new Faults(running, parts.switches(), parts.clock());
+            faults = new Faults(running, parts.switches(), parts.overrides(), parts.clock());
         }
         return faults;
     }

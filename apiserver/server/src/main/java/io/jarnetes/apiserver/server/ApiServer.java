@@ -20,12 +20,15 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
  * One running API server. It listens as soon as {@link #start} returns, and is ready when {@code
  * /readyz} says so. {@link ApiServerComponent} makes its parts.
  */
 public final class ApiServer implements AutoCloseable {
+
+    private static final int INFORMERS_LIMIT_SECONDS = 20;
 
     private final ApiServerConfig config;
     private final ApiServerComponent parts;
@@ -120,15 +123,22 @@ public final class ApiServer implements AutoCloseable {
         }
         closer.add(parts.aggregation(), Aggregation::close);
         Followers followers = closer.add(parts.followers(), Followers::close);
-        followers
-                .start(parts.storage(), config.overrides())
-                .thenRun(() -> hooks.finish(Hooks.INFORMERS));
+        CompletableFuture<Void> informed =
+                followers
+                        .start(parts.storage(), config.overrides())
+                        .thenRun(() -> hooks.finish(Hooks.INFORMERS));
         parts.specialStores().register();
 
         HttpServer server = parts.httpServer();
         server.listen(new InetSocketAddress(config.serving().bind(), config.serving().port()));
         closer.add(server, HttpServer::close);
         closer.add(parts.deadlines(), Deadlines::close).start();
+        if (config.overrides().isRestarted()) {
+            // Until RBAC is loaded, a test's operator would get 403, which clients don't retry.
+            CompletableFuture.anyOf(informed, stop)
+                    .completeOnTimeout(false, INFORMERS_LIMIT_SECONDS, TimeUnit.SECONDS)
+                    .join();
+        }
         server.serve(parts.requestFilters());
         parts.bootstrap().start(customs::start);
         log.info("Serving securely on " + NetUtil.toSocketAddressString(server.address()));

@@ -109,8 +109,12 @@ public final class Informer implements AutoCloseable {
      */
     public void catchUp(Storage storage) {
         Lister lister = storage.lister(store.resource().group(), store.resource().resource());
-        long wanted = lister == null ? 0 : lister.announceChanges();
         long end = System.nanoTime() + WAIT.toNanos();
+        long wanted =
+                lister == null
+                        ? 0
+                        : lister.announceChanges(
+                                () -> !closed && System.nanoTime() - end < 0 && pause());
         while (delivered < wanted && !closed) {
             if (System.nanoTime() - end > 0 || Thread.currentThread().isInterrupted()) {
                 throw ApiException.serviceUnavailable(
@@ -151,6 +155,7 @@ public final class Informer implements AutoCloseable {
             Thread.sleep(RETRY_MILLIS);
             return true;
         } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
             return false;
         }
     }

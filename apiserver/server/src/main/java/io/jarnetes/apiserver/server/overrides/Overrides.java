@@ -31,6 +31,16 @@ public final class Overrides {
     private final Map<Name, String> tokens = new ConcurrentHashMap<>();
     private final Map<String, Name> accounts = new ConcurrentHashMap<>();
     private final Map<Name, Redirect> redirects = new ConcurrentHashMap<>();
+    private volatile boolean restarted;
+
+    /** Notes that a test restarts the API server, while clients keep sending requests. */
+    public void noteRestart() {
+        restarted = true;
+    }
+
+    public boolean isRestarted() {
+        return restarted;
+    }
 
     /** The token of a ServiceAccount, which is made at the first call and never expires. */
     public String token(Name account) {

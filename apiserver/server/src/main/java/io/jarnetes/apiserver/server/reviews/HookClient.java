@@ -5,6 +5,8 @@ import io.jarnetes.apiserver.schema.codec.DecodeException;
 import io.jarnetes.apiserver.schema.codec.MediaType;
 import io.jarnetes.apiserver.schema.codec.RawTree;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
+import io.jarnetes.apiserver.server.overrides.Overrides.Redirect;
+import io.jarnetes.apiserver.server.trace.RequestRecorder;
 import io.jarnetes.apiserver.server.webhook.ServerErrors;
 import io.jarnetes.base.metrics.RestClientMetrics;
 import io.jarnetes.kubemodel.Trees;
@@ -19,6 +21,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -43,6 +46,7 @@ public final class HookClient {
     private final TreeCodec codec;
     private final Login login;
     private final RestClientMetrics metrics;
+    private final @Nullable Redirect redirect;
 
     /**
      * @param origin scheme, host and port, as messages name them
@@ -53,13 +57,15 @@ public final class HookClient {
             String path,
             Login login,
             TreeCodec codec,
-            RestClientMetrics metrics) {
+            RestClientMetrics metrics,
+            @Nullable Redirect redirect) {
         this.server = server;
         this.origin = origin;
         this.path = path;
         this.codec = codec;
         this.login = login;
         this.metrics = metrics;
+        this.redirect = redirect;
     }
 
     private List<Map.Entry<String, String>> headers() throws IOException {
@@ -95,11 +101,23 @@ public final class HookClient {
                                             BASE_ANSWER_BYTES + 4L * review.length));
             return read(answer, body, kind);
         } catch (IOException e) {
-            throw new HookException(
-                    "Post " + GoQuote.of(origin + target) + ": " + e.getMessage(), e);
+            throw new HookException(failure(target, e), e);
         } finally {
             metrics.ended("POST", code, start);
         }
+    }
+
+    private String failure(String target, IOException e) {
+        String text = "Post " + GoQuote.of(origin + target) + ": " + e.getMessage();
+        if (redirect != null) {
+            String advice =
+                    "it is redirected to 127.0.0.1:%s, which must serve HTTPS with the redirect's sslContext() or certificate()"
+                            .formatted(redirect.port());
+            // The test's client retries for a long time before it shows the error.
+            RequestRecorder.missing("the webhook " + origin + path + " has failed: " + advice);
+            text += "; " + advice;
+        }
+        return text;
     }
 
     private ObjectNode read(RemoteResponse answer, byte[] body, GroupVersionKind kind)

@@ -100,7 +100,8 @@ public final class HookClients implements AutoCloseable {
                 Trees.text(service, "path"),
                 redirect == null
                         ? routes.to(namespace, name, port)
-                        : RemoteServer.to("127.0.0.1", redirect.port()));
+                        : RemoteServer.to("127.0.0.1", redirect.port()),
+                redirect);
     }
 
     private HookClient url(JsonNode config) throws IOException {
@@ -119,7 +120,8 @@ public final class HookClients implements AutoCloseable {
                 Urls.host(url),
                 Urls.portOrDefault(url),
                 url.getRawPath(),
-                RemoteServer.to(url));
+                RemoteServer.to(url),
+                null);
     }
 
     private HookClient client(
@@ -128,7 +130,8 @@ public final class HookClients implements AutoCloseable {
             String host,
             int port,
             String path,
-            RemoteServer.Route route)
+            RemoteServer.Route route,
+            @Nullable Redirect redirect)
             throws IOException {
         Credentials login = credentials.of(host, port, trusted);
         Supplier<SocketTls> tls = login.tls(SocketTls::new);
@@ -138,7 +141,8 @@ public final class HookClients implements AutoCloseable {
                 clean(path),
                 login,
                 TreeCodec.of(new ReviewTypes(schema)),
-                new RestClientMetrics(metrics, authority));
+                new RestClientMetrics(metrics, authority),
+                redirect);
     }
 
     /** A path as Go's {@code path.Join} returns it: one slash between parts, none at the end. */

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -104,10 +105,23 @@ public final class Lister {
         return cacher.unreadable(most);
     }
 
-    /** Like {@link Storage#announceChanges}, for this resource alone. */
-    public long announceChanges() {
-        cacher.view(kv.revision());
-        return cacher.announceChanges();
+    /**
+     * Like {@link Storage#announceChanges}, for this resource alone.
+     *
+     * @param retry is asked after each failure. The cache waits only a few seconds for etcd, which
+     *     a busy machine may exceed
+     */
+    public long announceChanges(BooleanSupplier retry) {
+        while (true) {
+            try {
+                cacher.view(kv.revision());
+                return cacher.announceChanges();
+            } catch (StorageException e) {
+                if (e.isRefusal() || !retry.getAsBoolean()) {
+                    throw e;
+                }
+            }
+        }
     }
 
     /** The number of objects in the cache; 0 until it is loaded. */

@@ -171,6 +171,19 @@ class CacherHistoryTest {
         }
     }
 
+    @Test
+    void anAnnouncementOutlastsAnOutageOfEtcd() {
+        write(PREFIX + "a/x", true);
+        kv.away(true);
+        assertThatThrownBy(() -> lister.announceChanges(() -> false)).hasMessage("etcd is away");
+        long last =
+                lister.announceChanges(() -> {
+                    kv.away(false);
+                    return true;
+                });
+        assertThat(last).isEqualTo(kv.revision());
+    }
+
     private long anyRevision(Random random) {
         long first = model.firstKey();
         return first + random.nextLong(kv.revision() - first + 1);
