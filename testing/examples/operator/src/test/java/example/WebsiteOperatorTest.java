@@ -34,10 +34,15 @@ class WebsiteOperatorTest {
 
     @AfterAll
     static void stop() {
-        redirect.close();
-        webhook.close();
+        // JUnit also calls this after a start that has failed halfway.
         if (operator != null) {
             operator.stop();
+        }
+        if (redirect != null) {
+            redirect.close();
+        }
+        if (webhook != null) {
+            webhook.close();
         }
     }
 

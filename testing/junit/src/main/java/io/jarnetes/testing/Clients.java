@@ -16,6 +16,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes Fabric8's client while the control plane starts in its own process. In a new JVM, the
@@ -25,6 +26,9 @@ final class Clients {
 
     private static final int CLOSE_SECONDS = 5;
     private static final AtomicBoolean LOADED = new AtomicBoolean();
+
+    /** Fabric8 prints a long warning each time that it chooses among several HTTP clients. */
+    private static HttpClient.@Nullable Factory chosen;
 
     private Clients() {}
 
@@ -103,7 +107,14 @@ final class Clients {
                 new KubernetesClientImpl(http, config, null, new KubernetesSerialization()));
     }
 
-    private static HttpClient.Factory http() {
+    private static synchronized HttpClient.Factory http() {
+        if (chosen == null) {
+            chosen = chooseHttp();
+        }
+        return chosen;
+    }
+
+    private static HttpClient.Factory chooseHttp() {
         HttpClient.Factory http = HttpClientUtils.getHttpClientFactory();
         try {
             if (http instanceof Vertx5HttpClientFactory vertx) {

@@ -20,7 +20,7 @@ final class DeadEnd {
     }
 
     /** Fabric8 repeats the request after this answer, but not after its own time-out. */
-    static void putOff(Socket client, String why) throws IOException {
+    static void askToRetry(Socket client, String why) throws IOException {
         answer(client, 503, "ServiceUnavailable", why);
     }
 

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.client.Config;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
@@ -30,6 +32,9 @@ final class DefaultClient {
 
     /** There is only one, as there is only one set of system properties. */
     static final DefaultClient JVM = new DefaultClient();
+
+    /** How long each request waits for a static initialiser; less than a relay's own limit. */
+    private static final Duration INITIALISER_LIMIT = Duration.ofSeconds(5);
 
     private static final String PROPERTY = "jarnetes.defaultClient";
     private static final String NOWHERE =
@@ -178,16 +183,25 @@ final class DefaultClient {
     private static Target relay(
             Set<LazyCluster> known, List<StartingClass> unknown, ClassLoader loader)
             throws IOException {
-        String url = new Relay(() -> agreed(known, unknown), loader).url();
+        String url = new Relay(() -> agreed(known, unknown, INITIALISER_LIMIT), loader).url();
         return new Target(write(url, "", Relay.TOKEN), url, overrides(Relay.TOKEN, "", ""));
     }
 
     /** Any of these classes may have created a relay's client, so they must have one cluster. */
-    private static JarnetesCluster agreed(Set<LazyCluster> known, List<StartingClass> unknown)
-            throws InterruptedException {
+    static JarnetesCluster agreed(
+            Set<LazyCluster> known, List<StartingClass> unknown, Duration limit)
+            throws InterruptedException, TimeoutException {
         Set<LazyCluster> all = new HashSet<>(known);
         for (StartingClass next : unknown) {
-            next.cluster().ifPresent(all::add);
+            try {
+                next.cluster(limit).ifPresent(all::add);
+            } catch (TimeoutException e) {
+                if (known.size() + unknown.size() > 1) {
+                    // The request may be a parallel class's, and succeed once the initialiser ends.
+                    throw e;
+                }
+                throw new JarnetesException(String.valueOf(e.getMessage()), e);
+            }
         }
         if (all.size() != 1) {
             throw new JarnetesException(NOWHERE);

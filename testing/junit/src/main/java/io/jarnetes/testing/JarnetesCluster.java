@@ -46,7 +46,7 @@ public final class JarnetesCluster implements AutoCloseable {
     private final Set<String> testNamespaces = ConcurrentHashMap.newKeySet();
     private final OperatorAccess operators;
     private volatile boolean closed;
-    private volatile boolean lent;
+    private volatile boolean shared;
 
     private JarnetesCluster(
             Path dir, ServerRuntime runtime, ClusterSettings settings, ServerProcess server) {
@@ -54,9 +54,10 @@ public final class JarnetesCluster implements AutoCloseable {
         this.settings = settings;
         this.dir = dir;
         this.server = server;
-        this.operators = new OperatorAccess(dir, line -> server.command(line, SILENCE_LIMIT));
+        this.operators = new OperatorAccess(dir, this::command);
         this.kubeconfig = dir.resolve("pki/admin.kubeconfig");
         this.client = Clients.connect(AdminConfig.read(dir.resolve("pki")));
+        ((SharedClient) client).stopInformersOnClose(true);
     }
 
     /** Starts one member of etcd, the API server, all controllers and two nodes. */
@@ -112,11 +113,7 @@ public final class JarnetesCluster implements AutoCloseable {
 
     /** Sends a command to {@code up}, and returns the lines of its result. */
     List<String> command(String line) {
-        return command(line, SILENCE_LIMIT);
-    }
-
-    List<String> command(String line, Duration limit) {
-        return server.command(line, limit);
+        return server.command(line, SILENCE_LIMIT);
     }
 
     /** The names of all namespaces that were made for tests. */
@@ -134,9 +131,9 @@ public final class JarnetesCluster implements AutoCloseable {
     }
 
     /**
-     * A client with the administrator's rights, for all threads. Closing it does nothing: it ends
-     * with the cluster. It uses a token and plain HTTP on loopback; for TLS, make a client from
-     * {@link #kubeconfig}.
+     * A client with the administrator's rights, for all threads. It works until the cluster ends:
+     * closing it only stops its informers, and does nothing if test classes share the cluster. It
+     * uses a token and plain HTTP on loopback; for TLS, make a client from {@link #kubeconfig}.
      */
     public KubernetesClient client() {
         return client;
@@ -154,7 +151,7 @@ public final class JarnetesCluster implements AutoCloseable {
     }
 
     /**
-     * Leads all admission and conversion webhooks of a Service to an HTTPS port on 127.0.0.1,
+     * Redirects all admission and conversion webhooks of a Service to an HTTPS port on 127.0.0.1,
      * whatever their {@code caBundle}. This lasts until the result is closed or replaced by another
      * call. The server may start afterwards, with the result's certificate.
      *
@@ -299,17 +296,21 @@ public final class JarnetesCluster implements AutoCloseable {
         return new ClusterFolder(dir).instructions(kubeconfig, runtime, server.pid());
     }
 
-    /** Stops everything and removes its data. Does nothing for a {@link JarnetesTest}'s cluster. */
+    /**
+     * Stops everything and removes its data. Does nothing for a cluster that test classes share,
+     * which is that of a {@link JarnetesTest} without {@code exclusive}.
+     */
     @Override
     public void close() {
-        if (!lent) {
+        if (!shared) {
             dispose();
         }
     }
 
     /** From now on, only {@link #dispose} stops the cluster. */
-    void lend() {
-        lent = true;
+    void share() {
+        shared = true;
+        ((SharedClient) client).stopInformersOnClose(false);
     }
 
     void dispose() {
@@ -324,7 +325,14 @@ public final class JarnetesCluster implements AutoCloseable {
         }
     }
 
-    private void stop() {
+    boolean isClosed() {
+        return closed;
+    }
+
+    private synchronized void stop() {
+        if (closed) {
+            return;
+        }
         closed = true;
         operators.close();
         Clients.close(client);

@@ -63,7 +63,7 @@ final class JarnetesExtension
                 && context.getTestMethod().isEmpty()
                 && !AnnotationSupport.isAnnotated(context.getRequiredTestClass(), Disabled.class)) {
             announce(context);
-            if (comesTooLate(context.getRequiredTestClass())) {
+            if (anotherExtensionStartsFirst(context.getRequiredTestClass())) {
                 startEarly(context);
             }
         }
@@ -73,7 +73,7 @@ final class JarnetesExtension
     /**
      * Whether another extension's beforeAll precedes ours, and none exists only to skip classes.
      */
-    private static boolean comesTooLate(Class<?> test) {
+    private static boolean anotherExtensionStartsFirst(Class<?> test) {
         boolean beforeOurs = true;
         boolean late = false;
         for (ExtendWith declared :
@@ -110,7 +110,11 @@ final class JarnetesExtension
         claim(context);
         if (DefaultClient.isWanted()) {
             OfficialClient.warnOnce(context.getRequiredTestClass().getClassLoader());
-            OlderClients.warn(context, TestClusters.of(context));
+            LazyCluster cluster = TestClusters.of(context);
+            LazyCluster outer = DefaultClient.JVM.claimAround(context).orElse(cluster);
+            StaleClientWarnings.JVM
+                    .check(context.getRequiredTestClass(), cluster, outer)
+                    .forEach(ServerNotes::warn);
         }
     }
 

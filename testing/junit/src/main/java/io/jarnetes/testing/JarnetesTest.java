@@ -20,8 +20,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *   <li>{@link EtcdAccess}.
  * </ul>
  *
- * <p>Closing a parameter does nothing. A parameter that another extension provides, such as an
- * argument of a parameterized test, is left to that extension.
+ * <p>Closing a parameter does nothing, unless the cluster is {@link #exclusive}. A parameter that
+ * another extension provides, such as an argument of a parameterized test, is left to that
+ * extension.
  *
  * <p>The cluster starts before the class. All classes of a run with equal settings share it, even
  * if they run in parallel, unless they are {@link #exclusive}.

@@ -67,7 +67,9 @@ final class LazyCluster {
                 failure = e;
                 throw e;
             }
-            started.lend();
+            if (!exclusive) {
+                started.share();
+            }
             cluster = started;
         }
         return started;

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 
 /** The ServiceAccount clients and webhook redirects of one cluster, by {@code namespace/name}. */
@@ -39,10 +40,6 @@ final class OperatorAccess {
 
     synchronized WebhookRedirect redirect(String namespace, String service, int port) {
         String key = checked(namespace, "namespace") + "/" + checked(service, "Service");
-        if (port < 1 || port > 65_535) {
-            throw new IllegalArgumentException(
-                    "port " + port + ": give the port of the webhooks' server, from 1 to 65535");
-        }
         Path folder = dir.resolve(command.apply("redirect " + key + " " + port).get(0));
         WebhookRedirect redirect = new WebhookRedirect(folder, closed -> end(key, closed));
         redirects.put(key, redirect);
@@ -55,11 +52,10 @@ final class OperatorAccess {
         }
     }
 
-    /**
-     * Refuses what no object can be called, because a blank or line feed would change the command.
-     */
+    /** Refuses only what would change the command, such as a blank. The server checks the rest. */
     static String checked(String name, String kind) {
-        if (!name.matches("[a-z0-9][a-z0-9.-]*")) {
+        Objects.requireNonNull(name, "the name of the " + kind + " is null");
+        if (!name.matches("\\p{Graph}+")) {
             throw new IllegalArgumentException(
                     "\"%s\" can't be the name of a %s: use lower-case letters, digits, dots and dashes"
                             .formatted(name, kind));

@@ -104,10 +104,13 @@ record OwnNamespace(JarnetesCluster cluster, String name)
     /** Doesn't wait: the controllers empty the namespace while other tests run. */
     @Override
     public void close() {
+        if (cluster.isClosed()) {
+            return;
+        }
         try {
             cluster.client().namespaces().withName(name).delete();
         } catch (KubernetesClientException e) {
-            // It is gone already after a reset, or if the cluster was closed.
+            // It is gone already after a reset.
         }
     }
 }

@@ -3,11 +3,8 @@ package io.jarnetes.testing;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URL;
@@ -30,6 +27,9 @@ final class Relay {
 
     private static final int BUFFER_BYTES = 16384;
 
+    /** More than the largest request that the API server accepts. */
+    static final int MAX_HELD_BYTES = 4 << 20;
+
     /** Fabric8 waits ten seconds for an answer, and tries eleven times. */
     private static final int PATIENCE_SECONDS = 6;
 
@@ -39,11 +39,12 @@ final class Relay {
          * Waits until the cluster is known and ready.
          *
          * @throws JarnetesException with the reason for the client if there is none
+         * @throws TimeoutException with the reason if the client should try again
          */
-        JarnetesCluster cluster() throws InterruptedException;
+        JarnetesCluster cluster() throws InterruptedException, TimeoutException;
     }
 
-    private final ServerSocket listener;
+    private final int port;
     private final Route route;
 
     /**
@@ -51,14 +52,16 @@ final class Relay {
      */
     Relay(Route route, ClassLoader loader) throws IOException {
         this.route = route;
-        listener = new ServerSocket(0, 0, InetAddress.getByName("127.0.0.1"));
-        Thread acceptor = daemon(this::accept);
-        acceptor.setContextClassLoader(loader);
-        acceptor.start();
+        port =
+                Acceptor.JVM.listen(client -> {
+                    Thread thread = daemon(() -> serve(client));
+                    thread.setContextClassLoader(loader);
+                    thread.start();
+                });
     }
 
     String url() {
-        return "http://127.0.0.1:" + listener.getLocalPort();
+        return "http://127.0.0.1:" + port;
     }
 
     private static Thread daemon(Runnable work) {
@@ -67,31 +70,19 @@ final class Relay {
         return thread;
     }
 
-    private void accept() {
-        while (!listener.isClosed()) {
-            try {
-                Socket client = listener.accept();
-                daemon(() -> serve(client)).start();
-            } catch (IOException e) {
-                // This client is gone.
-            }
-        }
-    }
-
     private void serve(Socket client) {
         try (client) {
             InputStream requests = new BufferedInputStream(client.getInputStream());
-            requests.mark(Integer.MAX_VALUE);
+            requests.mark(1);
             if (requests.read() < 0) {
                 return;
             }
+            requests.reset();
             JarnetesCluster cluster = clusterOrAnswer(client);
             if (cluster != null && isWaiting(client, requests)) {
-                requests.reset();
-                requests.mark(0);
                 forward(client, requests, cluster);
             }
-        } catch (IOException | JarnetesException | InterruptedException e) {
+        } catch (IOException | JarnetesException | InterruptedException | TimeoutException e) {
             // One side is gone. The client's next connection learns why.
         }
     }
@@ -104,8 +95,12 @@ final class Relay {
         try {
             return cluster.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
-            DeadEnd.putOff(client, "the test's cluster is still starting");
+            DeadEnd.askToRetry(client, "the test's cluster is still starting");
         } catch (ExecutionException e) {
+            if (e.getCause() instanceof TimeoutException unknown) {
+                DeadEnd.askToRetry(client, String.valueOf(unknown.getMessage()));
+                return null;
+            }
             String why =
                     e.getCause() instanceof JarnetesException ours
                             ? ours.getMessage()
@@ -121,19 +116,24 @@ final class Relay {
     /**
      * A client that gave up during a slow start may repeat its request, which must not run twice.
      */
-    private static boolean isWaiting(Socket client, InputStream requests) throws IOException {
+    static boolean isWaiting(Socket client, InputStream requests) throws IOException {
+        requests.mark(MAX_HELD_BYTES);
         client.setSoTimeout(1);
         try {
-            requests.transferTo(OutputStream.nullOutputStream());
-            return false;
+            if (requests.readNBytes(MAX_HELD_BYTES).length < MAX_HELD_BYTES) {
+                return false;
+            }
         } catch (SocketTimeoutException e) {
-            client.setSoTimeout(0);
-            return true;
+            // The client has sent all that it has, and hasn't closed the connection.
         }
+        client.setSoTimeout(0);
+        requests.reset();
+        requests.mark(0);
+        return true;
     }
 
     private void forward(Socket client, InputStream requests, JarnetesCluster cluster)
-            throws IOException, InterruptedException {
+            throws IOException, InterruptedException, TimeoutException {
         URL url = cluster.client().getMasterUrl();
         TokenSwap swap = new TokenSwap(TOKEN, cluster.client().getConfiguration().getOauthToken());
         try (Socket server = new Socket(Proxy.NO_PROXY)) {

@@ -6,6 +6,9 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * A view of a client that its users can't close. Operators close the client that they are given,
@@ -14,6 +17,8 @@ import java.util.Objects;
 final class SharedClient extends KubernetesClientImpl {
 
     private final KubernetesClientImpl owner;
+    private final Set<AutoCloseable> informers;
+    private final AtomicBoolean stopsInformers;
 
     SharedClient(KubernetesClientImpl owner) {
         super(
@@ -22,11 +27,20 @@ final class SharedClient extends KubernetesClientImpl {
                 owner::getExecutor,
                 owner.getKubernetesSerialization());
         this.owner = owner;
+        this.informers = ConcurrentHashMap.newKeySet();
+        this.stopsInformers = new AtomicBoolean();
     }
 
     private SharedClient(SharedClient original, KubernetesClientImpl owner) {
         super(original);
         this.owner = owner;
+        this.informers = original.informers;
+        this.stopsInformers = original.stopsInformers;
+    }
+
+    /** For a client with only one user, who may close it to stop a controller. */
+    void stopInformersOnClose(boolean wanted) {
+        stopsInformers.set(wanted);
     }
 
     /** The client that has the connections, threads and informers, and can be closed. */
@@ -43,16 +57,27 @@ final class SharedClient extends KubernetesClientImpl {
     @Override
     public void addToCloseable(AutoCloseable informer) {
         owner.addToCloseable(informer);
+        informers.add(informer);
     }
 
     @Override
     public void removeFromCloseable(AutoCloseable informer) {
         owner.removeFromCloseable(informer);
+        informers.remove(informer);
     }
 
     @Override
     public void close() {
         // The cluster closes the owner.
+        if (stopsInformers.get()) {
+            for (AutoCloseable informer : informers) {
+                try {
+                    informer.close();
+                } catch (Exception e) {
+                    throw new JarnetesException("an informer can't be stopped: " + e, e);
+                }
+            }
+        }
     }
 
     /**

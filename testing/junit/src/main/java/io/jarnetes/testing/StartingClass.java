@@ -1,8 +1,10 @@
 package io.jarnetes.testing;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.commons.support.AnnotationSupport;
 
@@ -22,9 +24,6 @@ final class StartingClass {
 
     private static final int LOOK_MILLIS = 20;
 
-    /** The request may be a parallel class's, so the initialiser gets some time to end. */
-    private static final int LOOKS = 250;
-
     /** One look could fall between two steps of the preparation. */
     private static final int LOOKS_UNTIL_GONE = 5;
 
@@ -33,7 +32,6 @@ final class StartingClass {
     private @Nullable LazyCluster cluster;
     private boolean named;
     private boolean gone;
-    private int looks;
 
     /** The cluster for an annotation: the one that the initialiser has used, if that fits. */
     synchronized LazyCluster clusterFor(JarnetesTest annotation) {
@@ -69,17 +67,14 @@ final class StartingClass {
     /**
      * The class's cluster, or none if JUnit has gone on without naming the class.
      *
-     * @throws JarnetesException if the class can't be found out
+     * @throws TimeoutException if the class is still unknown after the limit
      */
-    synchronized Optional<LazyCluster> cluster() throws InterruptedException {
+    synchronized Optional<LazyCluster> cluster(Duration limit)
+            throws InterruptedException, TimeoutException {
+        long end = System.nanoTime() + limit.toNanos();
         int absent = 0;
         while (cluster == null && !gone) {
             List<StackTraceElement> frames = preparation();
-            if (!frames.isEmpty() && ++looks > LOOKS) {
-                throw new JarnetesException(
-                        "the static initialiser of a class without @JarnetesTest has no cluster yet."
-                                + " Annotate that class, or move its requests to a @BeforeAll method");
-            }
             absent = frames.isEmpty() ? absent + 1 : 0;
             gone = absent == LOOKS_UNTIL_GONE;
             for (int i = frames.size() - 1; i >= 0 && cluster == null; i--) {
@@ -87,6 +82,11 @@ final class StartingClass {
                         annotation(frames.get(i).getClassName()).map(LazyCluster::of).orElse(null);
             }
             if (cluster == null) {
+                if (!frames.isEmpty() && System.nanoTime() - end >= 0) {
+                    throw new TimeoutException(
+                            "the static initialiser of a class without @JarnetesTest has no cluster yet."
+                                    + " Annotate that class, or move its requests to a @BeforeAll method");
+                }
                 wait(LOOK_MILLIS);
             }
         }

@@ -18,7 +18,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
 /**
- * Leads the webhooks of a Service to a port of the test until it is closed, and has the certificate
+ * Sends the webhooks of a Service to a port of the test until it is closed, and has the certificate
  * for that port; see {@link JarnetesCluster#redirectWebhooks}.
  *
  * <p>A Service keeps its certificate as long as the cluster runs. It is valid for the Service's
@@ -77,7 +77,7 @@ public final class WebhookRedirect implements AutoCloseable {
                 .generatePrivate(new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(base64)));
     }
 
-    /** Leads the webhooks to their Service again, unless a later redirect has replaced this one. */
+    /** Sends the webhooks to their Service again, unless a later redirect has replaced this one. */
     @Override
     public void close() {
         end.accept(this);

@@ -40,7 +40,11 @@ record GadgetWebhooks(HttpsServer server, WebhookRedirect redirect) implements A
                                         default ->
                                                 Map.of(
                                                         "status",
-                                                        Map.of("message", "no gadgets today"));
+                                                        Map.of(
+                                                                "code",
+                                                                409,
+                                                                "message",
+                                                                "no gadgets today"));
                                     });
                     response.put("uid", review.get("request", "uid"));
                     review.setAdditionalProperties(Map.of("response", response));

@@ -16,23 +16,33 @@ import io.fabric8.kubernetes.client.Watch;
 import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.WatcherException;
 import io.fabric8.kubernetes.client.dsl.PodResource;
+import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.condition.OS;
 
 /** ServiceAccount clients, redirected webhooks and faults. They share a cluster to save time. */
 @Tag("e2e")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @SuppressWarnings("NullAway.Init") // set before all tests
 class OperatorToolsTest {
 
@@ -148,6 +158,7 @@ class OperatorToolsTest {
     }
 
     @Test
+    @Order(Integer.MAX_VALUE) // The clock never goes back.
     void aClientOutlivesItsAccountAndTheYears() {
         create(admin, "ServiceAccount", "passing");
         KubernetesClient client = cluster.clientFor("default", "passing");
@@ -210,7 +221,8 @@ class OperatorToolsTest {
                     .hasMessageContaining("conversion webhook");
             admin.resource(DENIAL).create();
             assertThatThrownBy(OperatorToolsTest::createGadget)
-                    .hasMessageContaining("failed calling webhook \"denial.example.org\"");
+                    .hasMessageContainingAll(
+                            "failed calling webhook \"denial.example.org\"", "sslContext()");
 
             admin.namespaces().withName("ops").delete();
             cluster.save("deleted");
@@ -227,26 +239,51 @@ class OperatorToolsTest {
         }
     }
 
-    /** Expects the API server to forget its history in the fault, and an informer to go on. */
-    private static void expectNewList(Runnable fault) throws Exception {
+    private record Seen(CountDownLatch lists, CountDownLatch additions)
+            implements ResourceEventHandler<ConfigMap> {
+        @Override
+        public void onList(String version, boolean remainedEmpty) {
+            lists.countDown();
+        }
+
+        @Override
+        public void onAdd(ConfigMap added) {
+            additions.countDown();
+        }
+
+        @Override
+        public void onUpdate(ConfigMap before, ConfigMap after) {}
+
+        @Override
+        public void onDelete(ConfigMap deleted, boolean missed) {}
+    }
+
+    /**
+     * Expects the API server to forget its history in the fault, and an informer to go on.
+     *
+     * @param newLists how often the informer must list again. After a restart, it needn't if
+     *     nothing was written since its last bookmark
+     */
+    private static void expectRecovery(Runnable fault, int newLists) throws Exception {
         KubernetesClient operator = cluster.clientFor("ops", "operator");
         String version = admin.pods().list().getMetadata().getResourceVersion();
         create(operator, "ConfigMap", "before");
-        CompletableFuture<Void> listed = new CompletableFuture<>();
-        var seen =
-                operator.configMaps()
-                        .withName("later")
-                        .informOnCondition(all -> {
-                            listed.complete(null);
-                            return !all.isEmpty();
-                        });
-        listed.get(2, TimeUnit.MINUTES);
-        fault.run();
+        Seen seen = new Seen(new CountDownLatch(1 + newLists), new CountDownLatch(1));
+        // This returns when the watch is open. An informer gives up if it fails before that.
+        var informer = operator.configMaps().withName("later").inform(seen);
+        try (informer) {
+            fault.run();
 
-        assertThat(admin.raw("/api/v1/pods?watch=1&timeoutSeconds=30&resourceVersion=" + version))
-                .contains("\"code\":410");
-        create(operator, "ConfigMap", "later");
-        assertThat(seen.get(2, TimeUnit.MINUTES)).hasSize(1);
+            assertThat(
+                            cluster.client()
+                                    .raw(
+                                            "/api/v1/pods?watch=1&timeoutSeconds=30&resourceVersion="
+                                                    + version))
+                    .contains("\"code\":410");
+            assertThat(seen.lists().await(2, TimeUnit.MINUTES)).isTrue();
+            create(operator, "ConfigMap", "later");
+            assertThat(seen.additions().await(2, TimeUnit.MINUTES)).isTrue();
+        }
     }
 
     @Test
@@ -266,18 +303,39 @@ class OperatorToolsTest {
                                     }
                                 });
         try (watch) {
-            expectNewList(cluster::compact);
+            expectRecovery(cluster::compact, 1);
             assertThat(ended.get(2, TimeUnit.MINUTES).isHttpGone()).isTrue();
         }
         String past = "/api/v1/pods?resourceVersionMatch=Exact&resourceVersion=" + version;
         assertThatThrownBy(() -> admin.raw(past)).hasMessageContaining("code=410");
     }
 
+    private static void restartWithoutFalseDenials() {
+        Config operator = cluster.clientFor("ops", "operator").getConfiguration();
+        URI list = URI.create(operator.getMasterUrl() + "api/v1/namespaces/ops/configmaps");
+        CompletableFuture<Void> restart =
+                CompletableFuture.runAsync(
+                        cluster::restartApiServer, task -> new Thread(task).start());
+        while (!restart.isDone()) {
+            try {
+                var request = (HttpURLConnection) list.toURL().openConnection(Proxy.NO_PROXY);
+                request.setRequestProperty("Authorization", "Bearer " + operator.getOauthToken());
+                request.setReadTimeout(30_000);
+                assertThat(request.getResponseCode()).isNotIn(401, 403);
+                request.disconnect();
+            } catch (IOException e) {
+                // The server is down.
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+        }
+        restart.join();
+    }
+
     @Test
     void clientsWebhooksAndControllersSurviveARestart() throws Exception {
         GadgetWebhooks hooks = GadgetWebhooks.start(cluster, "first");
         try (hooks) {
-            expectNewList(cluster::restartApiServer);
+            expectRecovery(OperatorToolsTest::restartWithoutFalseDenials, 0);
             cluster.reset();
             assertThat(createGadget()).contains("\"first\"");
             cluster.awaitReady(admin.resource(ClusterTest.deployment("web", 1)).create());
@@ -317,6 +375,19 @@ class OperatorToolsTest {
         cluster.stopNode("node-0");
         cluster.advance(Duration.ofMinutes(6));
         pod.waitUntilCondition(Pod::isMarkedForDeletion, 2, TimeUnit.MINUTES);
+    }
+
+    @Test
+    void endlessConflictsEndWithTheirReason() throws IOException {
+        GadgetWebhooks hooks = GadgetWebhooks.start(cluster, "first");
+        try (hooks) {
+            String denial =
+                    DENIAL.replace("gadgets", "nodes/status").replace("CREATE", "UPDATE")
+                            + "  objectSelector: {matchLabels: {kubernetes.io/hostname: node-0}}";
+            admin.resource(denial).create();
+            assertThatThrownBy(() -> cluster.stopNode("node-0"))
+                    .hasMessageContainingAll("node-0 can't be written", "no gadgets today");
+        }
     }
 
     @Test

@@ -17,6 +17,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Phaser;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.Nested;
@@ -37,6 +40,7 @@ class OtherExtensionsTest {
 
     private static final List<KubernetesClient> CLIENTS = new CopyOnWriteArrayList<>();
     private static final Phaser BOTH = new Phaser(2);
+    private static final AtomicBoolean SKIPPED = new AtomicBoolean();
 
     @AfterAll
     static void closeClients() {
@@ -63,8 +67,8 @@ class OtherExtensionsTest {
             System.setErr(err);
         }
         assertThat(told.toString(UTF_8))
-                .containsOnlyOnce("was created for another cluster")
-                .contains("OtherSettings.NESTED was created");
+                .containsOnlyOnce("may have a client for another cluster")
+                .contains("OtherSettings.NESTED may have");
         assertThat(ProcessHandle.current().children().toList()).isSubsetOf(before);
         assertThatThrownBy(Base.OPERATOR::cluster).hasMessageContaining("the cluster has ended");
         // A cluster with these flags would have failed with another message.
@@ -128,7 +132,13 @@ class OtherExtensionsTest {
     @ExtendWith(Application.class)
     @JarnetesTest(nodes = 5)
     @EnabledIfSystemProperty(named = "never.set", matches = "true")
-    static class SkippedCase extends NeverRuns {}
+    static class SkippedCase extends NeverRuns {
+        @RegisterExtension static final Extension INITIALISES_THE_CLASS = new Extension() {};
+
+        static {
+            SKIPPED.set(true);
+        }
+    }
 
     /** Starts in beforeAll, as Quarkus does. */
     static class Application implements BeforeAllCallback {
@@ -147,6 +157,7 @@ class OtherExtensionsTest {
         @Test
         void hasTheSameCluster(KubernetesClient client) {
             assertThat(Application.cluster).isEqualTo(identity(client));
+            assertThat(SKIPPED).isTrue();
             JarnetesTest skipped = SkippedCase.class.getAnnotationsByType(JarnetesTest.class)[0];
             assertThat(LazyCluster.of(skipped).running()).isEmpty();
         }
@@ -197,6 +208,19 @@ class OtherExtensionsTest {
     }
 
     static class InitialiserCase extends AnnotatedBase {
+        @AfterAll
+        static void anExclusiveClusterCanBeClosed(
+                JarnetesCluster cluster, @TestNamespace String namespace) {
+            KubernetesClient client = cluster.client();
+            SharedIndexInformer<Node> nodes = client.nodes().inform();
+            client.close();
+            assertThat(nodes.isRunning()).isFalse();
+            assertThat(client.namespaces().withName(namespace).get()).isNotNull();
+
+            cluster.close();
+            assertThat(cluster.ca()).doesNotExist();
+        }
+
         @Test
         void hasTheClusterThatTheInitialiserUsed(KubernetesClient client) {
             assertThat(identity(client)).isEqualTo(CLUSTER).isNotEqualTo(Application.cluster);
@@ -215,14 +239,22 @@ class OtherExtensionsTest {
         }
     }
 
+    private static void awaitTheOther() {
+        try {
+            BOTH.awaitAdvanceInterruptibly(BOTH.arrive(), 5, TimeUnit.MINUTES);
+        } catch (InterruptedException | TimeoutException e) {
+            throw new AssertionError("the classes don't run in parallel", e);
+        }
+    }
+
     private static Operator refusedBesideAnother() {
-        BOTH.arriveAndAwaitAdvance();
+        awaitTheOther();
         try {
             Operator operator = new Operator();
             assertThatThrownBy(operator::cluster).hasMessageContaining("parallel classes");
             return operator;
         } finally {
-            BOTH.arriveAndAwaitAdvance();
+            awaitTheOther();
         }
     }
 

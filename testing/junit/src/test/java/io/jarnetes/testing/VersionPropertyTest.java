@@ -33,6 +33,10 @@ class VersionPropertyTest {
             cluster.awaitReady(client.resource(ClusterTest.deployment("web", 1)).create());
             cluster.reset();
             assertThat(client.pods().list().getItems()).isEmpty();
+            List.of("v1.33", "1.33.0", "kube=1.33")
+                    .forEach(same -> EmulatedVersion.require(same, client));
+            assertThatThrownBy(() -> EmulatedVersion.require("1.330", client))
+                    .isInstanceOf(JarnetesException.class);
             assertThatThrownBy(() -> EmulatedVersion.require("1.32", client))
                     .hasMessageStartingWith("-Djarnetes.emulatedVersion=1.32: ");
         }
