@@ -92,12 +92,17 @@ public final class Activities {
 
     /** Waits until the informers have recovered from the loss of their watches. */
     public void reconnect() {
+        endBackOffs();
+        awaitInformers();
+    }
+
+    /** Lets the informers that have failed try again at once. */
+    public void endBackOffs() {
         for (Activity activity : all()) {
             if (activity instanceof Informer informer) {
                 informer.reconnect();
             }
         }
-        awaitInformers();
     }
 
     private static boolean behind(Informer informer, Map<String, Long> changes) {

@@ -55,6 +55,10 @@ record Running(List<Program> programs, CommandLines lines, PkiDirectory pki) {
         new Activities(programs, LIMIT).reconnect();
     }
 
+    void endBackOffs() {
+        new Activities(programs, LIMIT).endBackOffs();
+    }
+
     /** Lets the controllers react. It is no error if a test's operator keeps them busy. */
     void awaitReactions() {
         var _ = holdsWithin(REACTION_LIMIT, new Activities(programs, LIMIT)::atRest);

@@ -78,6 +78,9 @@ public final class StandIns {
                 new SecureRandom());
         running.catchUp();
         overrides.redirect(service, new Overrides.Redirect(port, Pem.read(certificate)));
+        // The garbage collector may have failed to list objects that need a conversion. We can't
+        // wait for it, because the test's server may start only after this call.
+        running.endBackOffs();
         return folder;
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.authentication.SelfSubjectReview;
@@ -195,6 +196,29 @@ class OperatorToolsTest {
                 assertThat(Files.getPosixFilePermissions(hooks.redirect().key()))
                         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
             }
+        }
+    }
+
+    @Test
+    void anOwnerFromBeforeTheRedirectTakesItsDependentsAlong() throws IOException {
+        HasMetadata owner = admin.resource(createGadget()).item();
+        cluster.save("unconverted");
+        GadgetWebhooks hooks = GadgetWebhooks.start(cluster, "first");
+        try (hooks) {
+            HasMetadata owned = create(cluster.clientFor("ops", "operator"), "ConfigMap", "owned");
+            owned.getMetadata()
+                    .getOwnerReferences()
+                    .add(
+                            new OwnerReferenceBuilder()
+                                    .withApiVersion(owner.getApiVersion())
+                                    .withKind(owner.getKind())
+                                    .withName(owner.getMetadata().getName())
+                                    .withUid(owner.getMetadata().getUid())
+                                    .build());
+            admin.resource(owned).update();
+            cluster.save("owned");
+            admin.resource(owner).delete();
+            cluster.awaitDeleted(owned);
         }
     }
 

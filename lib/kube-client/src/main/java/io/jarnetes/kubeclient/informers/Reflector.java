@@ -133,12 +133,15 @@ final class Reflector implements Runnable, AutoCloseable {
                     if (e.code() != 0 && !e.tooManyRequests()) {
                         version = "";
                     }
-                    var _ =
+                    boolean woken =
                             retries.tryAcquire(
                                     Math.max(backoff, e.retryAfter().toMillis())
                                             + ThreadLocalRandom.current().nextLong(backoff),
                                     TimeUnit.MILLISECONDS);
-                    backoff = Math.min(backoff * 2, LAST_BACKOFF_MILLIS);
+                    backoff =
+                            woken
+                                    ? FIRST_BACKOFF_MILLIS
+                                    : Math.min(backoff * 2, LAST_BACKOFF_MILLIS);
                 }
             }
         } catch (InterruptedException | StoppedException e) {
