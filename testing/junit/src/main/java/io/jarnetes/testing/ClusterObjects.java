@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Lists objects for a {@link Report}. Failed requests aren't repeated. */
@@ -36,25 +37,46 @@ final class ClusterObjects {
     record Found(Tree object, boolean unready) {}
 
     private final KubernetesClient client;
+    private final Controllers controllers;
+    private final String namespace;
 
-    ClusterObjects(KubernetesClient shared) {
-        this.client =
-                shared.newClient(
-                                new RequestConfigBuilder(
-                                                shared.getConfiguration().getRequestConfig())
-                                        .withRequestRetryBackoffLimit(0)
-                                        .withRequestTimeout(REQUEST_MILLIS)
-                                        .build())
-                        .adapt(KubernetesClient.class);
+    /**
+     * @param namespace empty for the whole cluster
+     */
+    ClusterObjects(KubernetesClient shared, Controllers controllers, String namespace) {
+        this.controllers = controllers;
+        this.namespace = namespace;
+        this.client = withoutRetries(shared, REQUEST_MILLIS);
     }
 
+    static KubernetesClient withoutRetries(KubernetesClient shared, int millis) {
+        return shared.newClient(
+                        new RequestConfigBuilder(shared.getConfiguration().getRequestConfig())
+                                .withRequestRetryBackoffLimit(0)
+                                .withRequestTimeout(millis)
+                                .build())
+                .adapt(KubernetesClient.class);
+    }
+
+    /**
+     * The name of an object's resource; empty if the cluster doesn't serve its kind and version.
+     */
+    static Optional<String> plural(KubernetesClient client, Tree object) {
+        return Tree.get(client, object.apiPath()).list("resources").stream()
+                .filter(each -> each.text("kind").equals(object.text("kind")))
+                .map(each -> each.text("name"))
+                .filter(name -> !name.contains("/"))
+                .findFirst();
+    }
+
+    /** Covers all namespaces, because an operator may quote its own credentials anywhere. */
     List<Tree> secrets() {
         return list("/api/v1/secrets");
     }
 
     /** The newest event comes first. */
     List<Tree> warningEvents() {
-        return list("/api/v1/events?fieldSelector=type%3DWarning").stream()
+        return list(scoped("/api/v1/events?fieldSelector=type%3DWarning")).stream()
                 .sorted(Comparator.comparingLong(Tree::revision).reversed())
                 .toList();
     }
@@ -85,7 +107,8 @@ final class ClusterObjects {
         List<Found> found = new ArrayList<>();
         definitions.forEach((path, definition) -> {
             try {
-                list(path).forEach(item -> found.add(new Found(item, isUnready(item, definition))));
+                list(scoped(path))
+                        .forEach(item -> found.add(new Found(item, isUnready(item, definition))));
             } catch (KubernetesClientException e) {
                 unreadable.accept(path);
             }
@@ -94,7 +117,11 @@ final class ClusterObjects {
     }
 
     /** A finished Pod is healthy, and a Deployment speaks for its ReplicaSets. */
-    private static boolean isUnready(Tree item, Tree definition) {
+    private boolean isUnready(Tree item, Tree definition) {
+        if (definition.has()) {
+            return !new CustomReadyCheck(definition, CustomReadyCheck.Model.WITH_CONDITIONS)
+                    .isReady(item);
+        }
         boolean leftOut =
                 switch (item.groupKind()) {
                     case "Pod" -> item.text("status", "phase").equals("Succeeded");
@@ -102,10 +129,18 @@ final class ClusterObjects {
                     default -> false;
                 };
         return item.has("metadata", "deletionTimestamp")
-                || (!leftOut && !ReadyCheck.isReady(item, definition));
+                || (!leftOut && !ReadyCheck.isReady(item, controllers));
     }
 
     private List<Tree> list(String path) {
         return Tree.get(client, path).items();
+    }
+
+    /** A kind without namespaces has no such path, and so yields an empty list. */
+    private String scoped(String path) {
+        int last = path.lastIndexOf('/');
+        return namespace.isEmpty()
+                ? path
+                : path.substring(0, last) + "/namespaces/" + namespace + path.substring(last);
     }
 }

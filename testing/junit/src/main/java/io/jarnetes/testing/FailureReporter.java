@@ -1,7 +1,12 @@
 package io.jarnetes.testing;
 
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
@@ -26,8 +31,15 @@ final class FailureReporter
                 LifecycleMethodExecutionExceptionHandler,
                 InvocationInterceptor {
 
-    private static final ExtensionContext.Namespace STARTS =
+    private static final ExtensionContext.Namespace RUNS =
             ExtensionContext.Namespace.create(FailureReporter.class);
+
+    /** One run of a test or class. */
+    private static final class Run {
+        final Instant start = Instant.now();
+        final CompletableFuture<Instant> firstTest = new CompletableFuture<>();
+        final AtomicBoolean reported = new AtomicBoolean();
+    }
 
     @Override
     public void beforeAll(ExtensionContext context) {
@@ -36,7 +48,18 @@ final class FailureReporter
 
     @Override
     public void beforeEach(ExtensionContext context) {
-        context.getStore(STARTS).put(context.getUniqueId(), Instant.now());
+        Run run = new Run();
+        context.getStore(RUNS).put(context.getUniqueId(), run);
+        enclosing(context).forEach(outer -> outer.firstTest.complete(run.start));
+    }
+
+    private static Optional<Run> run(ExtensionContext context) {
+        return Optional.ofNullable(context.getStore(RUNS).get(context.getUniqueId(), Run.class));
+    }
+
+    private static Stream<Run> enclosing(ExtensionContext context) {
+        return context.getParent().stream()
+                .flatMap(parent -> Stream.concat(run(parent).stream(), enclosing(parent)));
     }
 
     @Override
@@ -69,6 +92,20 @@ final class FailureReporter
         throw failure;
     }
 
+    @Override
+    public void handleAfterEachMethodExecutionException(ExtensionContext context, Throwable failure)
+            throws Throwable {
+        report(context, failure);
+        throw failure;
+    }
+
+    @Override
+    public void handleAfterAllMethodExecutionException(ExtensionContext context, Throwable failure)
+            throws Throwable {
+        report(context, failure);
+        throw failure;
+    }
+
     /** Dynamic tests get no callbacks, and their factory passes even if they fail. */
     @Override
     public void interceptDynamicTest(
@@ -92,12 +129,12 @@ final class FailureReporter
                 || failure.getClass().getName().endsWith(".AssumptionViolatedException")) {
             return;
         }
-        Instant start = context.getStore(STARTS).remove(context.getUniqueId(), Instant.class);
-        if (start == null) {
+        Run run = run(context).orElse(null);
+        if (run == null || run.reported.getAndSet(true)) {
             return;
         }
         try {
-            TestClusters.running(context).ifPresent(cluster -> print(context, cluster, start));
+            TestClusters.running(context).ifPresent(cluster -> print(context, cluster, run.start));
         } catch (RuntimeException e) {
             // JUnit's store repeats the error of a cluster or namespace that couldn't be made.
             // The test has failed with that error already.
@@ -106,8 +143,14 @@ final class FailureReporter
 
     private static void print(ExtensionContext context, JarnetesCluster cluster, Instant start) {
         Set<String> own = OwnNamespace.find(cluster, context).map(Set::of).orElse(Set.of());
+        List<ReportScope.SetUp> setUps =
+                enclosing(context)
+                        .map(outer ->
+                                new ReportScope.SetUp(outer.start, outer.firstTest.getNow(start)))
+                        .toList();
         String report =
-                Report.onTest(cluster, new Report.Scope(own, cluster.testNamespaces(), start));
+                Report.onTest(
+                        cluster, new ReportScope(own, cluster.testNamespaces(), start, setUps));
         if (!report.isEmpty()) {
             String name =
                     context.getRequiredTestClass().getSimpleName()

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -119,6 +120,14 @@ public final class JarnetesCluster implements AutoCloseable {
     /** The names of all namespaces that were made for tests. */
     Set<String> testNamespaces() {
         return testNamespaces;
+    }
+
+    Controllers controllers() {
+        return Controllers.of(settings);
+    }
+
+    ServerNotes.Recent notesSince(Instant start) {
+        return ServerNotes.since(server, start, SILENCE_LIMIT);
     }
 
     boolean apiOnly() {
@@ -256,8 +265,8 @@ public final class JarnetesCluster implements AutoCloseable {
     /**
      * Waits until an object is ready: a Pod or Node by its condition, Deployments and similar
      * workloads when their rollout is complete, a Job when it is complete, a claim when it is
-     * bound, a custom resource by its condition {@code Ready}. A status of an older generation
-     * doesn't count, and a kind without a status is ready at once.
+     * bound, a custom resource by its condition {@code Ready} or else its status. A status of an
+     * older generation doesn't count, and a kind without a status is ready at once.
      *
      * @return the object in its ready state
      * @throws AssertionError with its conditions, its Pods' states and their warning events, if
@@ -269,7 +278,7 @@ public final class JarnetesCluster implements AutoCloseable {
 
     /** Waits until an object is ready, with another time limit. */
     public <T extends HasMetadata> T awaitReady(T item, Duration limit) {
-        return Waiting.awaitReady(client, item, limit);
+        return Waiting.awaitReady(client, controllers(), item, limit);
     }
 
     /**
@@ -283,7 +292,7 @@ public final class JarnetesCluster implements AutoCloseable {
 
     /** Waits until an object is gone, with another time limit. */
     public void awaitDeleted(HasMetadata item, Duration limit) {
-        Waiting.awaitDeleted(client, item, limit);
+        Waiting.awaitDeleted(client, controllers(), item, limit);
     }
 
     /**

@@ -22,7 +22,7 @@ final class JunitVersions {
                 conflict(
                                 Test.class.getPackage().getImplementationVersion(),
                                 JUnitException.class.getPackage().getImplementationVersion())
-                        .ifPresent(text -> System.err.println("jarnetes: warning: " + text));
+                        .ifPresent(Warnings::print);
             } catch (NoClassDefFoundError e) {
                 // The project uses JarnetesCluster with another engine, and has excluded Jupiter.
             }

@@ -18,8 +18,9 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
@@ -46,32 +47,50 @@ final class ManifestFiles {
             throw new JarnetesException("load has an empty name; it must name a file or folder");
         }
         try {
-            String resource = location.replaceFirst("/+$", "");
-            // The roots of the class path would bring every library's files.
-            List<URL> urls =
-                    loader == null || resource.matches("\\.*")
-                            ? List.of()
-                            : Collections.list(loader.getResources(resource));
-            List<Source> found = new ArrayList<>();
+            List<URL> urls = urls(location, loader);
+            Map<String, Source> found = new TreeMap<>();
             for (URL url : urls) {
-                found.addAll(resource(url, location));
-                if (found.size() == 1 && !found.get(0).inFolder()) {
-                    break;
+                resource(url, location).forEach(file -> found.putIfAbsent(file.relative(), file));
+                if (found.containsKey("")) {
+                    return List.copyOf(found.values());
                 }
             }
-            if (found.isEmpty() && Files.exists(Path.of(location))) {
-                found.addAll(onDisk(Path.of(location), location));
+            Path path = Path.of(location);
+            if (found.isEmpty() && Files.exists(path)) {
+                onDisk(path, location).forEach(file -> found.put(file.relative(), file));
             } else if (urls.isEmpty()) {
                 throw error(
                         location,
                         "there is no such resource on the class path, and no file "
-                                + Path.of(location).toAbsolutePath());
+                                + path.toAbsolutePath()
+                                + hint(location));
+            } else if (Files.isDirectory(path)) {
+                Warnings.print(
+                        "%1$s is loaded from the class path, %2$s; for the folder in the working directory, write ./%1$s"
+                                .formatted(location, urls));
             }
-            found.sort(Comparator.comparing(Source::relative));
-            return found;
+            return List.copyOf(found.values());
         } catch (IOException | UncheckedIOException | InvalidPathException e) {
-            throw error(location, e.toString());
+            throw error(location, e + hint(location));
         }
+    }
+
+    private static List<URL> urls(String location, @Nullable ClassLoader loader)
+            throws IOException {
+        String resource = location.replaceFirst("/+$", "");
+        // The roots of the class path would bring every library's files.
+        boolean onlyOnDisk =
+                resource.matches("\\.*")
+                        || (resource.startsWith("./") && Files.isDirectory(Path.of(resource)));
+        return loader == null || onlyOnDisk
+                ? List.of()
+                : Collections.list(loader.getResources(resource));
+    }
+
+    private static String hint(String location) {
+        return location.matches("\\w{2,}:.*|.*[*?].*")
+                ? ". Name a file or folder, without a prefix or wildcard"
+                : "";
     }
 
     static JarnetesException error(String file, String why) {

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,10 +20,20 @@ record ManifestParser(KubernetesSerialization json, ManifestFiles.Source file) {
     /** Parses each document by itself, because Fabric8 takes several only if all are objects. */
     List<Tree> objects() {
         List<Tree> objects = new ArrayList<>();
+        Set<Integer> skipped = new TreeSet<>();
         int line = 0;
         for (String document : DOCUMENT.split(file.text().replaceAll("(?m)^%YAML .*", ""), -1)) {
-            add(new Tree(merged(parse(document, line))), line + 1, objects);
+            add(new Tree(merged(parse(document, line))), line + 1, objects, skipped);
             line += (int) document.lines().count();
+        }
+        if (objects.isEmpty() && !file.text().isBlank()) {
+            Warnings.print(file.name() + " is left out: it has no Kubernetes objects");
+        } else {
+            for (int start : skipped) {
+                Warnings.print(
+                        "the document at line %d of %s is left out: it isn't a Kubernetes object"
+                                .formatted(start, file.name()));
+            }
         }
         return objects;
     }
@@ -52,7 +64,12 @@ record ManifestParser(KubernetesSerialization json, ManifestFiles.Source file) {
                             .replaceAll("\\s+", " ")
                             .replace("in reader,", "at")
                             .replaceFirst(":? ?$", "");
-            throw ManifestFiles.error(file.name(), why);
+            throw ManifestFiles.error(
+                    file.name(),
+                    why
+                            + (document.contains("{{")
+                                    ? ". If it is a template, load Helm's output"
+                                    : ""));
         }
     }
 
@@ -75,11 +92,11 @@ record ManifestParser(KubernetesSerialization json, ManifestFiles.Source file) {
         return fields;
     }
 
-    private void add(Tree value, int line, List<Tree> objects) {
+    private void add(Tree value, int line, List<Tree> objects, Set<Integer> skipped) {
         if (value.value() instanceof List) {
-            value.list().forEach(item -> add(item, line, objects));
-        } else if (value.text("kind").endsWith("List") && value.map().containsKey("items")) {
-            value.items().forEach(item -> add(item, line, objects));
+            value.list().forEach(item -> add(item, line, objects, skipped));
+        } else if (isList(value)) {
+            value.items().forEach(item -> add(item, line, objects, skipped));
         } else if (!value.text().matches("|\\{}")) {
             List<String> missing =
                     Stream.of("apiVersion", "kind", "metadata")
@@ -88,6 +105,7 @@ record ManifestParser(KubernetesSerialization json, ManifestFiles.Source file) {
             // One missing field is a mistake. Chart.yaml and the like lack more.
             if (file.inFolder()
                     && (missing.size() > 1 || value.group().equals("kustomize.config.k8s.io"))) {
+                skipped.add(line);
                 return;
             }
             if (!missing.isEmpty()) {
@@ -100,5 +118,13 @@ record ManifestParser(KubernetesSerialization json, ManifestFiles.Source file) {
             }
             objects.add(value);
         }
+    }
+
+    /** A custom resource, such as an AllowList, may have items too, but it also has a name. */
+    private static boolean isList(Tree value) {
+        boolean named = value.has("metadata", "name") || value.has("metadata", "generateName");
+        return value.text("kind").endsWith("List")
+                && value.map().containsKey("items")
+                && !(named && value.group().contains("."));
     }
 }

@@ -4,13 +4,13 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.FieldValidateable;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,36 +23,10 @@ final class Manifests {
     /** Operators bring objects for these add-ons, which have no work to do in a test. */
     private static final Set<String> ADD_ONS = Set.of("cert-manager.io", "monitoring.coreos.com");
 
-    /** Admission looks these kinds up when others are created. */
-    private static final String PREREQUISITES =
-            "ServiceAccount|Secret|ConfigMap|LimitRange|.*\\.k8s\\.io/(.*Class|.*Role|.*RoleBinding)";
-
-    /** The order of creation. Within a stage, objects keep the order of their files. */
-    enum Stage {
-        DEFINITIONS,
-        PREREQUISITES,
-        OBJECTS,
-        ADMISSION
-    }
-
     /** An object and its origin. */
-    record Manifest(String location, ManifestFiles.Source file, Tree object) {
-
-        Stage stage() {
-            String kind = object.groupKind();
-            if (kind.equals("Namespace") || object.group().equals("apiextensions.k8s.io")) {
-                return Stage.DEFINITIONS;
-            }
-            // A webhook behind a Service would refuse everything until its Pods are ready.
-            if (object.group().equals("admissionregistration.k8s.io")
-                    && (file.inFolder()
-                            || object.list("webhooks").stream()
-                                    .anyMatch(hook -> hook.has("clientConfig", "service")))) {
-                return Stage.ADMISSION;
-            }
-            return file.inFolder() && kind.matches(PREREQUISITES)
-                    ? Stage.PREREQUISITES
-                    : Stage.OBJECTS;
+    record Manifest(ManifestFiles.Source file, Tree object) {
+        boolean isAdmission() {
+            return object.group().equals("admissionregistration.k8s.io");
         }
     }
 
@@ -67,30 +41,52 @@ final class Manifests {
     static void load(
             KubernetesClient client, List<String> locations, Runnable settle, Duration limit) {
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
-        boolean settled = false;
-        for (Manifest manifest : read(client.getKubernetesSerialization(), locations, loader)) {
+        String previous = "";
+        List<Manifest> all = read(client.getKubernetesSerialization(), locations, loader);
+        for (Manifest manifest : all) {
             // A Pod needs its namespace's ServiceAccount, and a webhook may match its own Pods.
-            boolean waits =
-                    manifest.stage() == Stage.ADMISSION
-                            || manifest.object().groupKind().equals("Pod");
-            if (waits && !settled) {
+            String kind = manifest.isAdmission() ? "admission" : manifest.object().groupKind();
+            if (!kind.equals(previous) && kind.matches("admission|Pod")) {
                 settle.run();
             }
-            settled = waits;
+            previous = kind;
             try {
-                create(client, manifest, limit);
+                create(
+                        ManifestOrder.lacksConversion(manifest.object(), all)
+                                ? ClusterObjects.withoutRetries(client, (int) limit.toMillis())
+                                : client,
+                        manifest,
+                        limit);
             } catch (RuntimeException | AssertionError e) {
-                String why =
-                        e instanceof KubernetesClientException refused
-                                        && refused.getStatus() != null
-                                ? refused.getStatus().getMessage()
-                                : e.getMessage();
+                String why = explain(client, manifest.object(), e);
                 throw new JarnetesException(
                         "%s can't be loaded: %s: %s"
                                 .formatted(manifest.file().name(), manifest.object().title(), why),
                         e);
             }
         }
+    }
+
+    private static String explain(KubernetesClient client, Tree object, Throwable failure) {
+        if (!(failure instanceof KubernetesClientException e)) {
+            return String.valueOf(failure.getMessage());
+        }
+        // Fabric8 itself refuses a kind that discovery lacks, with neither a status nor a cause.
+        boolean unknown =
+                e.getCode() == HttpURLConnection.HTTP_NOT_FOUND
+                        || (e.getStatus() == null && e.getCause() == null);
+        if (unknown && ClusterObjects.plural(client, object).isEmpty()) {
+            return "the cluster doesn't serve this kind in %s. Load its CRD, or check the apiVersion and the emulated version"
+                    .formatted(object.text("apiVersion"));
+        }
+        String why = message(e);
+        return why.contains("conversion webhook")
+                ? why + ". Create this object in the test, after redirectWebhooks"
+                : why;
+    }
+
+    private static String message(KubernetesClientException e) {
+        return String.valueOf(e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage());
     }
 
     /** The objects in the order of their creation. */
@@ -103,11 +99,8 @@ final class Manifests {
             for (ManifestFiles.Source file : ManifestFiles.find(location, loader)) {
                 List<Tree> objects = new ManifestParser(json, file).objects();
                 found |= !objects.isEmpty() || !file.inFolder();
-                if (objects.isEmpty() && !file.text().isBlank()) {
-                    ServerNotes.warn(file.name() + " is left out: it has no Kubernetes objects");
-                }
                 for (Tree object : objects) {
-                    Manifest manifest = new Manifest(location, file, object);
+                    Manifest manifest = new Manifest(file, object);
                     if (isNew(manifest, named)) {
                         all.add(manifest);
                     }
@@ -119,14 +112,10 @@ final class Manifests {
                         "the folder has no .yaml, .yml or .json file with Kubernetes objects");
             }
         }
-        all.sort(Comparator.comparing(Manifest::stage));
-        return all;
+        return ManifestOrder.of(all);
     }
 
-    /**
-     * Generators write the same objects as YAML and as JSON, and a test's resource may override one
-     * that comes later on the class path. Any other repetition is a mistake.
-     */
+    /** Generators write the same objects as YAML and as JSON. Any other repetition is a mistake. */
     private static boolean isNew(Manifest manifest, Map<String, Manifest> named) {
         Tree object = manifest.object();
         if (!object.has("metadata", "name")) {
@@ -136,11 +125,7 @@ final class Manifests {
         if (first == null) {
             return true;
         }
-        boolean overridden =
-                first.location().equals(manifest.location())
-                        && first.file().relative().equals(manifest.file().relative())
-                        && !first.file().equals(manifest.file());
-        if (overridden || first.object().equals(object)) {
+        if (first.object().equals(object)) {
             return false;
         }
         throw ManifestFiles.error(
@@ -152,7 +137,7 @@ final class Manifests {
     private static void create(KubernetesClient client, Manifest manifest, Duration limit) {
         Tree object = manifest.object();
         if (ADD_ONS.contains(object.group()) && client.raw("/apis/" + object.group()) == null) {
-            ServerNotes.warn(
+            Warnings.print(
                     "%s in %s is left out: the CRDs of %s aren't loaded"
                             .formatted(object.title(), manifest.file().name(), object.group()));
             return;
@@ -160,7 +145,7 @@ final class Manifests {
         KubernetesSerialization json = client.getKubernetesSerialization();
         HasMetadata item = (HasMetadata) json.convertValue(object.map(), KubernetesResource.class);
         try {
-            client.resource(item).create();
+            createAndWarn(client, manifest, item);
         } catch (KubernetesClientException e) {
             // The cluster makes some of these itself, such as those named default.
             if (e.getCode() != HttpURLConnection.HTTP_CONFLICT
@@ -170,7 +155,25 @@ final class Manifests {
             client.resource(item).patch(PatchContext.of(PatchType.JSON_MERGE), json.asJson(item));
         }
         if (object.group().equals("apiextensions.k8s.io")) {
-            Waiting.awaitReady(client, item, limit);
+            Waiting.awaitReady(client, Controllers.ALL, item, limit);
+        }
+    }
+
+    /** Fabric8 hides the server's warnings, so a strict attempt finds the unknown fields. */
+    private static void createAndWarn(
+            KubernetesClient client, Manifest manifest, HasMetadata item) {
+        try {
+            client.resource(item).fieldValidation(FieldValidateable.Validation.STRICT).create();
+        } catch (KubernetesClientException e) {
+            String[] parts = message(e).split("strict decoding error: ", 2);
+            if (parts.length < 2) {
+                throw e;
+            }
+            Warnings.print(
+                    "%s in %s has fields that are dropped, and that kubectl would refuse: %s"
+                            .formatted(
+                                    manifest.object().title(), manifest.file().name(), parts[1]));
+            client.resource(item).create();
         }
     }
 }

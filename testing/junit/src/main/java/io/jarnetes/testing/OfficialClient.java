@@ -29,7 +29,7 @@ final class OfficialClient {
         }
         realCluster(System.getenv(), File.separatorChar == '\\', new File(POD_CA))
                 .ifPresent(file ->
-                        ServerNotes.warn(
+                        Warnings.print(
                                 """
                                 the official Kubernetes client is on the class path, and its \
                                 Config.defaultClient() would reach the real cluster of %s. Give it the test's \

@@ -5,44 +5,46 @@ import java.util.stream.Stream;
 
 /**
  * Decides whether an object is ready with its newest specification. Workloads follow {@code kubectl
- * rollout status}, and a custom resource's rule depends on the status that its CRD allows.
+ * rollout status}, and custom resources have a {@link CustomReadyCheck}. Where a kind's controller
+ * doesn't run, the test writes the status, and needs only the main fields.
  */
 final class ReadyCheck {
 
-    private static final String ANY_FIELDS = "x-kubernetes-preserve-unknown-fields";
-    private static final String GOOD_PHASES =
-            "(?i)|ready|running|active|available|bound|healthy|succeeded|completed?";
-
     private ReadyCheck() {}
 
-    /**
-     * @param definition the entry for the object's version in its CRD; missing for other kinds
-     */
-    static boolean isReady(Tree item, Tree definition) {
-        if (!item.has() || item.has("metadata", "deletionTimestamp")) {
+    static boolean isReady(Tree item, Controllers controllers) {
+        if (!isAlive(item)) {
             return false;
-        }
-        if (definition.has()) {
-            return customResource(item, definition);
         }
         Tree status = item.at("status");
         return switch (item.groupKind()) {
             case "apps/Deployment" ->
                     isObserved(item)
                             && hasAll(item, "replicas", "updatedReplicas", "availableReplicas");
-            case "apps/StatefulSet" -> hasReplicas(item) && isUpdated(item);
-            case "apps/ReplicaSet", "ReplicationController" -> hasReplicas(item);
-            case "apps/DaemonSet" -> daemonSet(item);
+            case "apps/StatefulSet" -> statefulSet(item, controllers.runs("statefulset"));
+            case "apps/ReplicaSet" -> hasReplicas(item, controllers.runs("replicaset"));
+            case "ReplicationController" ->
+                    hasReplicas(item, controllers.runs("replicationcontroller"));
+            case "apps/DaemonSet" ->
+                    isObserved(item) && daemonSet(item, controllers.runs("daemonset"));
             case "Pod", "Node" -> holds(item, "Ready") && !isBehind(status, generation(item));
             case "batch/Job" -> holds(item, "Complete");
             case "apiextensions.k8s.io/CustomResourceDefinition" -> holds(item, "Established");
             case "apiregistration.k8s.io/APIService" -> holds(item, "Available");
             case "autoscaling/HorizontalPodAutoscaler" ->
-                    holds(item, "AbleToScale") || status.number("currentReplicas") > 0;
-            case "policy/PodDisruptionBudget" -> isObserved(item);
-            case "ResourceQuota" -> item.map("spec", "hard").equals(status.map("hard"));
-            case "Namespace", "PersistentVolume", "PersistentVolumeClaim" ->
-                    status.text("phase").matches("Active|Available|Bound");
+                    !controllers.runs("horizontalpodautoscal")
+                            || holds(item, "AbleToScale")
+                            || status.number("currentReplicas") > 0;
+            case "policy/PodDisruptionBudget" ->
+                    !controllers.runs("disruption") || isObserved(item);
+            case "ResourceQuota" ->
+                    !controllers.runs("resourcequota")
+                            || item.map("spec", "hard").equals(status.map("hard"));
+            case "PersistentVolume" ->
+                    !controllers.runs("persistentvolumebinder")
+                            || status.text("phase").matches("Available|Bound|Released");
+            case "Namespace", "PersistentVolumeClaim" ->
+                    status.text("phase").matches("Active|Bound");
             case "Endpoints" -> hasAddresses(item.list("subsets"));
             default ->
                     (isBuiltIn(item.group()) && !condition(item, "Ready").has())
@@ -61,60 +63,40 @@ final class ReadyCheck {
                                 each.list("addresses").isEmpty() || each.list("ports").isEmpty());
     }
 
-    private static boolean customResource(Tree item, Tree definition) {
-        // Without the subresource, writing the status makes a new generation.
-        long generation = generation(item) - (definition.has("subresources", "status") ? 0 : 1);
-        Tree root = definition.at("schema", "openAPIV3Schema");
-        Tree schema = root.at("properties", "status");
-        if (schema.has("properties", "conditions")
-                || schema.has("additionalProperties")
-                || (schema.has() ? schema : root).has(ANY_FIELDS)) {
-            return hasReadyCondition(item, generation);
-        }
-        if (schema.map("properties").isEmpty()) {
-            return true;
-        }
-        Tree status = item.at("status");
-        return isWritten(status, schema)
-                && !isBehind(status, generation)
-                && (!schema.has("properties", "ready")
-                        || !status.text("ready").matches("(?i)|false"))
-                && status.text("phase").matches(GOOD_PHASES)
-                && status.text("state").matches(GOOD_PHASES);
+    static boolean isAlive(Tree item) {
+        return item.has() && !item.has("metadata", "deletionTimestamp");
     }
 
-    /** Whether a status has more than the CRD's defaults, which need no controller. */
-    private static boolean isWritten(Tree status, Tree schema) {
-        return status.map().keySet().stream()
-                .map(String::valueOf)
-                .anyMatch(key ->
-                        !status.at(key).equals(schema.at("default", key))
-                                && !status.at(key).equals(schema.at("properties", key, "default")));
-    }
-
-    private static boolean hasReadyCondition(Tree item, long generation) {
+    static boolean hasReadyCondition(Tree item, long generation) {
         return holds(item, "Ready")
                 && !isBehind(item.at("status"), generation)
                 && !isBehind(condition(item, "Ready"), generation);
     }
 
-    /** A test without controllers may write these counts itself, and leave out the generation. */
-    private static boolean hasReplicas(Tree item) {
-        return !isBehind(item.at("status"), generation(item))
-                && hasAll(item, "replicas", "readyReplicas");
+    private static boolean hasReplicas(Tree item, boolean controlled) {
+        return hasAll(item, "readyReplicas")
+                && (controlled
+                        ? isObserved(item) && hasAll(item, "replicas")
+                        : !isBehind(item.at("status"), generation(item)));
+    }
+
+    private static boolean statefulSet(Tree set, boolean controlled) {
+        return hasReplicas(set, controlled)
+                && (controlled ? isUpdated(set) : hasAll(set, "replicas"));
     }
 
     private static boolean isUpdated(Tree set) {
         long partition = set.number("spec", "updateStrategy", "rollingUpdate", "partition");
         return updatesOnDelete(set)
-                || !set.has("status", "updateRevision")
                 || set.number("status", "updatedReplicas") >= wanted(set) - partition;
     }
 
-    private static boolean daemonSet(Tree set) {
+    private static boolean daemonSet(Tree set, boolean controlled) {
         long wanted = set.number("status", "desiredNumberScheduled");
-        return isObserved(set)
-                && set.number("status", "numberAvailable") >= wanted
+        if (!controlled) {
+            return set.number("status", "numberReady") == wanted;
+        }
+        return set.number("status", "numberAvailable") >= wanted
                 && (updatesOnDelete(set)
                         || set.number("status", "updatedNumberScheduled") >= wanted);
     }
@@ -140,7 +122,10 @@ final class ReadyCheck {
         return item.number("status", "observedGeneration") >= Math.max(1, generation(item));
     }
 
-    /** Whether a status or condition says that it is about an older generation. */
+    /**
+     * Whether a status or condition says that it is about an older generation. Zero says nothing: a
+     * Java operator sends it for a {@code long} that it never sets.
+     */
     static boolean isBehind(Tree part, long generation) {
         long observed = part.number("observedGeneration");
         return observed != 0 && observed < generation;

@@ -2,7 +2,6 @@ package io.jarnetes.testing;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -31,30 +31,6 @@ final class Report {
      */
     record Line(String group, String subject, String text) {}
 
-    /**
-     * What belongs to a test: all in its own namespaces, nothing in those of other tests, and
-     * elsewhere whatever has happened since its start.
-     *
-     * @param ofTests the namespaces that were made for any test
-     */
-    record Scope(Set<String> own, Set<String> ofTests, Instant start) {
-
-        private boolean isForeign(String namespace) {
-            return ofTests.contains(namespace) && !own.contains(namespace);
-        }
-
-        boolean has(Tree object, long firstRevision) {
-            return own.contains(object.namespace())
-                    || (!isForeign(object.namespace()) && object.revision() >= firstRevision);
-        }
-
-        boolean has(ServerNotes.Note note) {
-            String home = note.user().replaceFirst("^system:serviceaccount:([^:]*):.*", "$1");
-            return own.contains(note.namespace())
-                    || (!isForeign(note.namespace()) && !isForeign(home));
-        }
-    }
-
     private final SecretValues secrets;
     private final Consumer<String> out;
 
@@ -64,47 +40,56 @@ final class Report {
     }
 
     /** The lines about a failed test; empty if the cluster shows nothing wrong. */
-    static String onTest(JarnetesCluster cluster, Scope scope) {
+    static String onTest(JarnetesCluster cluster, ReportScope scope) {
         return collect(
                 LIMIT,
                 out -> {
-                    ServerNotes.Recent recent = ServerNotes.since(cluster, scope.start());
-                    ClusterObjects objects = new ClusterObjects(cluster.client());
+                    ReportScope.Activity activity = scope.activity(cluster::notesSince);
+                    ClusterObjects objects =
+                            new ClusterObjects(cluster.client(), cluster.controllers(), "");
                     Report report = new Report(new SecretValues(objects.secrets()), out);
-                    List<ServerNotes.Note> notes =
-                            recent.notes().stream().filter(scope::has).toList();
-                    Predicate<Tree> mine = object -> scope.has(object, recent.revision());
-                    report.notes("Denied requests", "DENIED", notes);
-                    report.notes("Skipped webhooks", "SKIPPED", notes);
+                    Predicate<Tree> mine = object -> scope.has(object, activity.revisions());
+                    report.notes("Denied requests", "DENIED", activity.notes());
+                    report.notes("Skipped webhooks", "SKIPPED", activity.notes());
                     report.events(objects.warningEvents().stream().filter(mine));
                     report.unready(objects.all(report::unreadable), mine);
                 });
     }
 
     /** An object's state, followed by the unready objects and the warnings that it depends on. */
-    static String onObject(KubernetesClient client, Tree item) {
+    static String onObject(KubernetesClient client, Controllers controllers, Tree item) {
         if (!item.has()) {
             return StatusText.of(item);
         }
-        return collect(
-                LIMIT,
-                out -> {
-                    ClusterObjects objects = new ClusterObjects(client);
-                    Report report = new Report(new SecretValues(objects.secrets()), out);
-                    out.accept(report.brief(StatusText.of(item)));
-                    List<ClusterObjects.Found> all = objects.all(report::unreadable);
-                    Set<String> family = family(item, all);
-                    report.unready(
-                            all,
-                            each -> family.contains(uid(each)) && !uid(each).equals(uid(item)));
-                    report.events(
-                            objects.warningEvents().stream()
-                                    .filter(event ->
-                                            family.contains(event.text("involvedObject", "uid"))
-                                                    || (!event.has("involvedObject", "uid")
-                                                            && subject(event)
-                                                                    .equals(item.title()))));
-                });
+        String namespace =
+                item.groupKind().equals("Namespace")
+                        ? item.text("metadata", "name")
+                        : item.namespace();
+        // Messages can only be shown once the Secrets are known.
+        AtomicReference<String> state = new AtomicReference<>(StatusText.withoutMessages(item));
+        String causes =
+                collect(
+                        LIMIT,
+                        out -> {
+                            ClusterObjects objects =
+                                    new ClusterObjects(client, controllers, namespace);
+                            Report report = new Report(new SecretValues(objects.secrets()), out);
+                            state.set(report.secrets.hide(StatusText.of(item), item.title()));
+                            report.causes(item, objects);
+                        });
+        return state.get() + (causes.isEmpty() ? "" : "\n" + causes);
+    }
+
+    private void causes(Tree item, ClusterObjects objects) {
+        List<ClusterObjects.Found> all = objects.all(this::unreadable);
+        Set<String> family = family(item, all);
+        unready(all, each -> family.contains(uid(each)) && !uid(each).equals(uid(item)));
+        events(
+                objects.warningEvents().stream()
+                        .filter(event ->
+                                event.has("involvedObject", "uid")
+                                        ? family.contains(event.text("involvedObject", "uid"))
+                                        : subject(event).equals(item.title())));
     }
 
     /** The UIDs of an object, of all that it owns or contains, and of its Pods' PVCs. */
@@ -231,7 +216,11 @@ final class Report {
             if (shown < MAX_LINES
                     && (all.size() <= MAX_LINES
                             || alike.merge(line.group(), 1, Integer::sum) <= MAX_ALIKE)) {
-                out.accept("    " + line.subject() + ": " + brief(line.text()));
+                out.accept(
+                        "    "
+                                + line.subject()
+                                + ": "
+                                + brief(secrets.hide(line.text(), line.subject())));
                 shown++;
             }
         }
@@ -240,8 +229,7 @@ final class Report {
         }
     }
 
-    private String brief(String text) {
-        String line = secrets.hide(text);
+    private static String brief(String line) {
         return line.length() <= MAX_TEXT_CHARS ? line : line.substring(0, MAX_TEXT_CHARS) + "...";
     }
 }

@@ -15,7 +15,11 @@ final class ServerNotes {
      * @param namespace empty for a request at the cluster scope
      * @param user empty if the request was refused before its user was known
      */
-    record Note(String kind, String namespace, String user, String request, String text) {}
+    record Note(String kind, String namespace, String user, String request, String text) {
+        boolean isFromControlPlane() {
+            return user.matches("system:(kube-|apiserver|node:|serviceaccount:kube-system:).*");
+        }
+    }
 
     /**
      * What has happened since some time.
@@ -29,37 +33,22 @@ final class ServerNotes {
 
     /** Asks the control plane to keep notes, and to print its warnings. */
     static void record(ServerProcess server, Duration limit) {
-        try {
-            server.command("record", limit);
-        } catch (JarnetesException e) {
-            if (!String.valueOf(e.getMessage()).contains("older than this library")) {
-                throw e;
-            }
-            warn(
-                    "the runtime is older than the library, so skipped webhooks and failures aren't reported");
+        if (server.commandIfKnown("record", limit).isEmpty()) {
+            Warnings.print(
+                    "the runtime is older than the library, so skipped webhooks and denied requests aren't reported");
         }
-    }
-
-    static void warn(String text) {
-        System.err.println("jarnetes: warning: " + text);
     }
 
     /** Prints a line of the control plane's output if it is a warning. */
     static void showWarning(String line) {
         if (line.startsWith(WARNING)) {
-            warn(withAdviceForTests(line.substring(WARNING.length())));
+            Warnings.print(line.substring(WARNING.length()));
         }
     }
 
-    /** The server recommends real workers, which a test's cluster can't have. */
-    private static String withAdviceForTests(String warning) {
-        return warning.contains(" was skipped: the pods ")
-                ? warning + ". To serve it from the test, call JarnetesCluster.redirectWebhooks"
-                : warning.replaceFirst("\\. Use real workers: .*", "");
-    }
-
-    static Recent since(JarnetesCluster cluster, Instant start) {
-        List<String> lines = cluster.command("notes " + start);
+    /** An older runtime has no notes, and all its revisions count as recent. */
+    static Recent since(ServerProcess server, Instant start, Duration limit) {
+        List<String> lines = server.commandIfKnown("notes " + start, limit).orElse(List.of("0"));
         List<Note> notes = new ArrayList<>();
         for (String line : lines.subList(1, lines.size())) {
             String[] fields = line.split("\t", -1);

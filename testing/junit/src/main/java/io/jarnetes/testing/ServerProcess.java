@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -165,7 +166,20 @@ final class ServerProcess implements AutoCloseable {
      * @return the lines of its result; most commands have none
      * @throws JarnetesException if the command is refused
      */
-    synchronized List<String> command(String command, Duration limit) {
+    List<String> command(String command, Duration limit) {
+        Optional<List<String>> result = commandIfKnown(command, limit);
+        if (result.isEmpty()) {
+            throw new JarnetesException(
+                    command
+                            + ": the control plane is older than this library, and can't do that;"
+                            + " update the runtime that jarnetes.runtime, JARNETES_RUNTIME or the"
+                            + " dependency io.jarnetes:runtime names, or the one on the PATH");
+        }
+        return result.get();
+    }
+
+    /** Like {@link #command}, but empty if the control plane is too old for the command. */
+    synchronized Optional<List<String>> commandIfKnown(String command, Duration limit) {
         try {
             commands.write((command + "\n").getBytes(StandardCharsets.UTF_8));
             commands.flush();
@@ -186,16 +200,12 @@ final class ServerProcess implements AutoCloseable {
             }
         }
         if (answer.startsWith("error " + command + ": unknown command")) {
-            throw new JarnetesException(
-                    command
-                            + ": the control plane is older than this library, and can't do that;"
-                            + " update the runtime that jarnetes.runtime, JARNETES_RUNTIME or the"
-                            + " dependency io.jarnetes:runtime names, or the one on the PATH");
+            return Optional.empty();
         }
         if (answer.startsWith("error ")) {
             throw new JarnetesException(answer.substring("error ".length()));
         }
-        return result;
+        return Optional.of(result);
     }
 
     /** Keeps the process running when this JVM ends, until somebody stops it. */

@@ -46,7 +46,7 @@ final class StartingClass {
             return;
         }
         if (cluster != null && !cluster.equals(actual) && cluster.running().isPresent()) {
-            ServerNotes.warn(
+            Warnings.print(
                     "%s has other settings than its superclass, whose static initialiser has used another cluster. Move its requests to a @BeforeAll method."
                             .formatted(type.getName()));
         }

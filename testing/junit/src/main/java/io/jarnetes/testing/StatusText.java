@@ -40,11 +40,33 @@ final class StatusText {
                         ? pod(status)
                         : conditions(status.list("conditions").stream());
         parts.addAll(details);
-        if (details.isEmpty()) {
+        if (details.isEmpty() && (parts.isEmpty() || !status.map().isEmpty())) {
             parts.add(
                     status.map().isEmpty() ? "it has no status" : "its status is " + status.text());
         }
         return String.join("; ", parts);
+    }
+
+/** A further line about an object that should be gone; empty if it is being deleted. */
+static String missingDeletion(Tree item) {
+ List<String> owners = item.list("metadata", "ownerReferences").stream().map(owner -> owner.text("kind") + " " + owner.text("name")).toList();
+ return ReadyCheck.isAlive(item) ? "\n  Nobody has asked to delete it. Its owners: " + (owners.isEmpty() ? "none" : String.join(", ", owners)) : "";
+}
+
+    /** Leaves out all free text, which may quote a Secret. */
+    static String withoutMessages(Tree item) {
+        List<String> conditions =
+                item.list("status", "conditions").stream()
+                        .map(each ->
+                                "%s=%s [%s]"
+                                        .formatted(
+                                                each.text("type"),
+                                                each.text("status"),
+                                                each.text("reason").matches("[A-Za-z]*")
+                                                        ? each.text("reason")
+                                                        : ""))
+                        .toList();
+        return conditions.isEmpty() ? "it has no conditions" : String.join("; ", conditions);
     }
 
     /** The containers' states say more than the conditions, which only repeat their names. */

@@ -86,6 +86,11 @@ record Tree(@Nullable Object value) {
         return (group().isEmpty() ? "" : group() + "/") + text("kind");
     }
 
+    /** Such as {@code /apis/apps/v1}. */
+    String apiPath() {
+        return (group().isEmpty() ? "/api/" : "/apis/") + text("apiVersion");
+    }
+
     String namespace() {
         return text("metadata", "namespace");
     }

@@ -7,9 +7,14 @@ import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Waits for objects by watching them. They are read without the caller's model class, which may
@@ -17,14 +22,22 @@ import java.util.function.Predicate;
  */
 final class Waiting {
 
-    private static final Duration POLL = Duration.ofMillis(500);
-
     private final KubernetesClient client;
     private final KubernetesSerialization json;
     private final Tree asked;
     private final Resource<GenericKubernetesResource> resource;
+    private final Controllers controllers;
+    private final Duration limit;
+    private final long start = System.nanoTime();
 
-    private Waiting(KubernetesClient client, HasMetadata item) {
+    private Waiting(
+            KubernetesClient client, Controllers controllers, HasMetadata item, Duration limit) {
+        Objects.requireNonNull(
+                item,
+                "the object to wait for is null, which get() returns if it doesn't exist; pass an"
+                        + " object with its name and namespace");
+        this.controllers = controllers;
+        this.limit = limit;
         this.client = client;
         this.json = client.getKubernetesSerialization();
         GenericKubernetesResource generic = new GenericKubernetesResource();
@@ -42,50 +55,116 @@ final class Waiting {
 
     /** Waits for the object with this name, which may be a replacement of the given one. */
     @SuppressWarnings("unchecked") // the class of a T
-    static <T extends HasMetadata> T awaitReady(KubernetesClient client, T item, Duration limit) {
-        Waiting waiting = new Waiting(client, item);
-        Tree definition = waiting.definition();
+    static <T extends HasMetadata> T awaitReady(
+            KubernetesClient client, Controllers controllers, T item, Duration limit) {
+        Waiting waiting = new Waiting(client, controllers, item, limit);
+        return (T) waiting.json.convertValue(waiting.ready(item).map(), item.getClass());
+    }
+
+    private Tree ready(HasMetadata item) {
+        Tree definition = definition(item);
+        if (!definition.has()) {
+            return await(now -> ReadyCheck.isReady(now, controllers), false, this::notReady);
+        }
+        CustomReadyCheck check =
+                new CustomReadyCheck(definition, CustomReadyCheck.Model.of(json, item));
+        if (check.dropsStatus()) {
+            throw new AssertionError(
+                    asked.title()
+                            + " isn't ready, and never will be: its CRD's schema drops every status"
+                            + " field. Add the fields, or x-kubernetes-preserve-unknown-fields: true");
+        }
         // Fabric8 passes every watch event through the class that is registered for its kind.
         boolean lossy =
-                definition.has()
-                        && waiting.json.getRegisteredKubernetesResource(
-                                        item.getApiVersion(), item.getKind())
-                                != null;
-        Tree ready =
-                waiting.await(
-                        now -> ReadyCheck.isReady(now, definition), lossy, limit, "isn't ready");
-        return (T) waiting.json.convertValue(ready.map(), item.getClass());
+                json.getRegisteredKubernetesResource(item.getApiVersion(), item.getKind()) != null;
+        return await(
+                check::isReady,
+                lossy,
+                now -> notReady(now) + "\n  It needs " + check.awaited(now) + ".");
+    }
+
+    private String notReady(Tree now) {
+        return timeOut("isn't ready", now)
+                + (!now.has() && asked.namespace().isEmpty()
+                        ? " at the cluster scope or in default; the given object names no namespace"
+                        : "");
+    }
+
+    private String timeOut(String complaint, Tree now) {
+        return "%s %s after %s s: %s"
+                .formatted(
+                        asked.title(),
+                        complaint,
+                        limit.toMillis() / 1000.0,
+                        Report.onObject(client, controllers, now));
     }
 
     /**
      * Waits until the object is gone; a new object with the same name doesn't count as this one.
      */
-    static void awaitDeleted(KubernetesClient client, HasMetadata item, Duration limit) {
+    static void awaitDeleted(
+            KubernetesClient client, Controllers controllers, HasMetadata item, Duration limit) {
+        Waiting waiting = new Waiting(client, controllers, item, limit);
         String uid = item.getMetadata().getUid();
         Predicate<Tree> gone =
                 now -> !now.has() || (uid != null && !uid.equals(now.text("metadata", "uid")));
-        new Waiting(client, item).await(gone, false, limit, "isn't deleted");
+        // After inNamespace(...).create(), the caller's own object still has no namespace.
+        boolean unclear =
+                uid == null
+                        && waiting.asked.namespace().isEmpty()
+                        && waiting.resource.get() == null;
+        waiting.await(gone, false, now -> waiting.timeOut("isn't deleted", now) + StatusText.missingDeletion(now));
+        if (unclear) {
+            waiting.namesakes(item).forEach(waiting::awaitNamesake);
+        }
+    }
+
+    /** One that isn't being deleted may belong to another test, and then stays for ever. */
+    private void awaitNamesake(Tree other) {
+        if (ReadyCheck.isAlive(other)) {
+            Warnings.print(
+                    "awaitDeleted got %s without a namespace and looked in default, but %s exists; pass what create() returned"
+                            .formatted(asked.title(), other.title()));
+        } else {
+            awaitDeleted(
+                    client,
+                    controllers,
+                    json.convertValue(other.map(), GenericKubernetesResource.class),
+                    limit);
+        }
+    }
+
+    private Stream<Tree> namesakes(HasMetadata item) {
+        String query =
+                "?fieldSelector=metadata.name%3D"
+                        + URLEncoder.encode(asked.text("metadata", "name"), StandardCharsets.UTF_8);
+        return plurals(item)
+                .flatMap(plural ->
+                        Tree.get(client, asked.apiPath() + "/" + plural + query).items().stream())
+                .filter(other -> !other.namespace().isEmpty());
     }
 
     /** The entry for the object's version in its CRD; missing for other kinds. */
-    private Tree definition() {
+    private Tree definition(HasMetadata item) {
         String group = asked.group();
         if (!group.contains(".") || group.equals("apiextensions.k8s.io")) {
             return new Tree(null);
         }
+        // Until the object exists, its CRD may be missing too.
+        await(Tree::has, false, this::notReady);
         String version = asked.text("apiVersion");
-        return Tree.get(client, "/apis/" + version).list("resources").stream()
-                .filter(each ->
-                        each.text("kind").equals(asked.text("kind"))
-                                && !each.text("name").contains("/"))
-                .map(each ->
-                        Tree.get(
-                                client,
-                                ClusterObjects.CRDS + "/" + each.text("name") + "." + group))
+        return plurals(item)
+                .map(plural -> Tree.get(client, ClusterObjects.CRDS + "/" + plural + "." + group))
                 .flatMap(crd -> crd.list("spec", "versions").stream())
                 .filter(each -> version.endsWith("/" + each.text("name")))
                 .findFirst()
                 .orElse(new Tree(null));
+    }
+
+    private Stream<String> plurals(HasMetadata item) {
+        return item instanceof GenericKubernetesResource
+                ? ClusterObjects.plural(client, asked).stream()
+                : Stream.of(item.getPlural());
     }
 
     /**
@@ -94,8 +173,7 @@ final class Waiting {
      *
      * @param lossy whether watch events may lack fields, so that only reads count
      */
-    private Tree await(Predicate<Tree> condition, boolean lossy, Duration limit, String complaint) {
-        long start = System.nanoTime();
+    private Tree await(Predicate<Tree> condition, boolean lossy, Function<Tree, String> message) {
         while (true) {
             Tree now = Tree.of(json, resource.get());
             if (condition.test(now)) {
@@ -103,16 +181,10 @@ final class Waiting {
             }
             long leftMillis = limit.minusNanos(System.nanoTime() - start).toMillis();
             if (leftMillis <= 0) {
-                throw new AssertionError(
-                        "%s %s after %s s: %s"
-                                .formatted(
-                                        asked.title(),
-                                        complaint,
-                                        limit.toMillis() / 1000.0,
-                                        Report.onObject(client, now)));
+                throw new AssertionError(message.apply(now));
             }
             Tree seen =
-                    watch(condition, lossy ? Math.min(leftMillis, POLL.toMillis()) : leftMillis);
+                    watch(lossy ? next -> next.revision() > now.revision() : condition, leftMillis);
             if (!lossy && now.has() && seen.revision() > now.revision()) {
                 return seen;
             }

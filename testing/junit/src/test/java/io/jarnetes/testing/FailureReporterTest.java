@@ -11,6 +11,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,6 +22,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.opentest4j.TestAbortedException;
 
@@ -44,13 +49,14 @@ class FailureReporterTest {
                                     .selectors(
                                             selectClass(ShopCase.class),
                                             selectClass(BeforeEachCase.class),
+                                            selectClass(AfterCase.class),
                                             selectClass(BeforeAllCase.class))
                                     .execute()
                                     .allEvents()
                                     .executions()
                                     .failed()
                                     .list())
-                    .hasSize(5)
+                    .hasSize(7)
                     .allSatisfy(failed ->
                             assertThat(
                                             failed.getTerminationInfo()
@@ -67,7 +73,7 @@ class FailureReporterTest {
 
     private static String report(String test) {
         assertThat(output).containsOnlyOnce(HEADING + test + " failed:");
-        return output.substring(output.indexOf(HEADING + test))
+        return output.substring(output.indexOf(HEADING + test + " failed:"))
                 .lines()
                 .skip(1)
                 .takeWhile(line -> line.startsWith("  "))
@@ -85,8 +91,9 @@ class FailureReporterTest {
                 .containsOnlyOnce("WatchList=false")
                 .containsOnlyOnce("this NetworkPolicy is not enforced")
                 .contains(
-                        "create shops in default: ",
+                        "create shops in ",
                         "redirectWebhooks",
+                        "kubectl would refuse: unknown field \"misspelt\"",
                         "the CRDs of cert-manager.io aren't loaded")
                 .doesNotContain("--workers");
         assertThat(output).doesNotContain("ShopCase.passes", "ShopCase.aborted");
@@ -106,7 +113,7 @@ class FailureReporterTest {
                         "/mine: it has no status")
                 .doesNotContain("earlier", "sample", "in default");
         assertThat(report("ShopCase.withoutANamespace"))
-                .contains("Shop default/later")
+                .contains("Shop default/later", "Shop kube-public/set-up", "Bad_Name")
                 .doesNotContain("earlier", "sample", "jane", "NoLogin");
     }
 
@@ -124,6 +131,8 @@ class FailureReporterTest {
     void failuresOutsideOfTestMethodsAreExplained() {
         assertThat(report("ShopCase.factory")).contains("/dynamic: it has no status");
         assertThat(report("BeforeEachCase.test")).contains("/each: it has no status");
+        assertThat(report("AfterCase.test")).contains("/after-each: it has no status");
+        assertThat(report("AfterCase")).contains("/after-all: it has no status");
         assertThat(report("BeforeAllCase")).contains("/all: it has no status");
     }
 
@@ -143,6 +152,13 @@ class FailureReporterTest {
     @JarnetesTest(load = "shop-operator", flags = IGNORED_GATE)
     @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
     static class ShopCase {
+
+        @BeforeAll
+        static void prepare(KubernetesClient client) {
+            shop(client, "kube-public", "set-up");
+            assertThatThrownBy(() -> shop(client, "kube-public", "Bad_Name"))
+                    .hasMessageContaining("invalid");
+        }
 
         @Test
         @Order(1)
@@ -238,5 +254,41 @@ class FailureReporterTest {
 
         @Test
         void test() {}
+    }
+
+    /** Removes the evidence, as the Java Operator SDK's extension does. */
+    static final class CleanUp implements AfterEachCallback, AfterAllCallback {
+        @Override
+        public void afterEach(ExtensionContext context) {
+            TestClusters.running(context)
+                    .orElseThrow()
+                    .client()
+                    .genericKubernetesResources("example.org/v1", "Shop")
+                    .inNamespace("default")
+                    .delete();
+        }
+
+        @Override
+        public void afterAll(ExtensionContext context) {
+            afterEach(context);
+        }
+    }
+
+    @JarnetesTest(load = "shop-operator", flags = IGNORED_GATE)
+    static class AfterCase {
+        @RegisterExtension static final CleanUp CLEAN_UP = new CleanUp();
+
+        @Test
+        void test() {}
+
+        @AfterEach
+        void check(KubernetesClient client) {
+            failWithShop(client, "default", "after-each");
+        }
+
+        @AfterAll
+        static void checkAll(KubernetesClient client) {
+            failWithShop(client, "default", "after-all");
+        }
     }
 }

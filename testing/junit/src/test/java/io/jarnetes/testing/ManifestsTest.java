@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.Charset;
@@ -103,7 +105,7 @@ class ManifestsTest {
         URL[] path = {dir.resolve("my classes").toUri().toURL(), jar.toUri().toURL()};
         try (URLClassLoader loader = new URLClassLoader(path, null)) {
             assertThat(titles("crds", loader))
-                    .containsExactly("Pod a", "Pod b", "Pod c")
+                    .containsExactly("Pod a", "Pod b")
                     .isEqualTo(titles("crds/", loader));
             assertThat(titles("crds/a.yaml", loader)).containsExactly("Pod a");
             assertThat(titles("crds/b.yaml", loader)).containsExactly("Pod b");
@@ -135,6 +137,8 @@ class ManifestsTest {
                 Map.of(
                         pod("b") + "---\npassword: hunter2: x",
                         "line 5",
+                        "{{- if .Values.a }}\n" + pod("b"),
+                        "load Helm's output",
                         pod("b") + "---\nkind: Pod\nmetadata: {}",
                         "the document at line 4 has no apiVersion",
                         pod("a") + "spec: {}",
@@ -149,7 +153,52 @@ class ManifestsTest {
                     .hasMessageContaining(error.getValue())
                     .hasMessageNotContaining("hunter2");
         }
+        assertThatThrownBy(() -> titles("crds/*.yaml", null)).hasMessageEndingWith("or wildcard");
         assertThatThrownBy(() -> titles("none", null))
                 .hasMessageStartingWith("none can't be loaded: there is no such");
+    }
+
+    @Test
+    void onlyAWebhookInPodsLosesItsPlaceInAFile() throws IOException {
+        String file =
+                """
+                - {apiVersion: v1, kind: Service, metadata: {name: real}}
+                - {apiVersion: v1, kind: Service, metadata: {name: pods}, spec: {selector: {a: b}}}
+                - {apiVersion: admissionregistration.k8s.io/v1, kind: Check, metadata: {name: a}, webhooks: [HOOK]}
+                - {apiVersion: v1, kind: Namespace, metadata: {name: a}}
+                """;
+        String service = "{clientConfig: {service: {namespace: default, name: real}}}";
+        for (String hook : List.of("", "{clientConfig: {url: a}}", service)) {
+            assertThat(titles(write("a.yaml", file.replace("HOOK", hook)), null))
+                    .containsExactly("Service real", "Service pods", "Check a", "Namespace a");
+        }
+        assertThat(
+                        titles(
+                                write(
+                                        "a.yaml",
+                                        file.replace("HOOK", service.replace("real", "pods"))),
+                                null))
+                .containsExactly("Namespace a", "Service real", "Service pods", "Check a");
+    }
+
+    @Test
+    void nothingIsLeftOutSilently() throws IOException {
+        String folder = "src/test/resources/shop-operator/crds";
+        write(
+                folder + "/a.yaml",
+                "{apiVersion: a.org/v1, kind: AllowList, metadata: {name: a}, items: []}\n---\nKind: Pod\nmetadata: {}");
+        PrintStream err = System.err;
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(output, true, StandardCharsets.UTF_8));
+        try (URLClassLoader loader = new URLClassLoader(new URL[] {dir.toUri().toURL()}, null)) {
+            assertThat(titles(folder, loader)).containsExactly("AllowList a");
+            assertThat(titles("./" + folder, loader))
+                    .containsExactly("CustomResourceDefinition shops.example.org");
+        } finally {
+            System.setErr(err);
+        }
+        assertThat(output.toString(StandardCharsets.UTF_8))
+                .contains("the document at line 2 of ")
+                .containsOnlyOnce("write ./" + folder);
     }
 }

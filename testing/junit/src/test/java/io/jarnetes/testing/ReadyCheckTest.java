@@ -3,6 +3,7 @@ package io.jarnetes.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -39,10 +40,12 @@ class ReadyCheckTest {
     })
     void byItsCondition(String type, String condition) {
         String status = "conditions: [{type: " + condition + ", status: 'True'}]";
-        assertThat(ReadyCheck.isReady(item(type, "", status), MISSING)).isTrue();
-        assertThat(ReadyCheck.isReady(item(type, "", status.replace("True", "False")), MISSING))
+        assertThat(ReadyCheck.isReady(item(type, "", status), Controllers.ALL)).isTrue();
+        assertThat(
+                        ReadyCheck.isReady(
+                                item(type, "", status.replace("True", "False")), Controllers.ALL))
                 .isFalse();
-        assertThat(ReadyCheck.isReady(item(type, "", ""), MISSING)).isFalse();
+        assertThat(ReadyCheck.isReady(item(type, "", ""), Controllers.ALL)).isFalse();
     }
 
     /** Each status is ready, and no longer if any one of its numbers is lower. */
@@ -56,7 +59,7 @@ class ReadyCheckTest {
                     apps/v1 ReplicaSet | replicas: 3 | seen: 3, replicas: 3, readyReplicas: 3
                     v1 ReplicationController | replicas: 3 | seen: 3, replicas: 3, readyReplicas: 3
                     apps/v1 StatefulSet | replicas: 3 | seen: 3, replicas: 3, readyReplicas: 3, updatedReplicas: 3, updateRevision: b
-                    apps/v1 StatefulSet | replicas: 4, updateStrategy: {rollingUpdate: {partition: 1}} | replicas: 4, readyReplicas: 4, updatedReplicas: 3, updateRevision: b
+                    apps/v1 StatefulSet | replicas: 4, updateStrategy: {rollingUpdate: {partition: 1}} | seen: 3, replicas: 4, readyReplicas: 4, updatedReplicas: 3, updateRevision: b
                     apps/v1 StatefulSet | replicas: 3, updateStrategy: {type: OnDelete} | seen: 3, replicas: 3, readyReplicas: 3, updateRevision: b
                     apps/v1 DaemonSet | '' | seen: 3, desiredNumberScheduled: "3", numberAvailable: 3, updatedNumberScheduled: 3
                     apps/v1 DaemonSet | updateStrategy: {type: OnDelete} | seen: 3, desiredNumberScheduled: "3", numberAvailable: 3
@@ -66,7 +69,7 @@ class ReadyCheckTest {
                     v1 ResourceQuota | hard: {pods: 3} | hard: {pods: 3}
                     """)
     void withTheNewestSpecification(String type, String spec, String status) {
-        assertThat(ReadyCheck.isReady(item(type, spec, status), MISSING)).isTrue();
+        assertThat(ReadyCheck.isReady(item(type, spec, status), Controllers.ALL)).isTrue();
         Pattern.compile(": \\d")
                 .matcher(status)
                 .results()
@@ -75,7 +78,7 @@ class ReadyCheckTest {
                             status.substring(0, number.start())
                                     + ": 2"
                                     + status.substring(number.end());
-                    assertThat(ReadyCheck.isReady(item(type, spec, lower), MISSING))
+                    assertThat(ReadyCheck.isReady(item(type, spec, lower), Controllers.ALL))
                             .as(lower)
                             .isFalse();
                 });
@@ -97,7 +100,7 @@ class ReadyCheckTest {
                     false | apps/v1 StatefulSet | seen: 3, replicas: 2, readyReplicas: 1
                     """)
     void otherKinds(boolean ready, String type, String status) {
-        assertThat(ReadyCheck.isReady(item(type, "", status), MISSING)).isEqualTo(ready);
+        assertThat(ReadyCheck.isReady(item(type, "", status), Controllers.ALL)).isEqualTo(ready);
     }
 
     @ParameterizedTest
@@ -105,41 +108,38 @@ class ReadyCheckTest {
             delimiter = '|',
             textBlock =
                     """
-                    true | spec: {} | ''
-                    true | status: {type: object} | ''
-                    false | status: {x-kubernetes-preserve-unknown-fields: true} | url: a
-                    false | status: {properties: {conditions: {}, url: {}}} | url: a
-                    false | status: {properties: {url: {}}} | ''
-                    true | status: {properties: {url: {}}} | url: a
-                    false | status: {properties: {url: {default: a}}} | url: a
-                    false | status: {properties: {observedGeneration: {}}} | seen: 2
-                    false | status: {properties: {ready: {}, url: {}}} | url: a
-                    true | status: {properties: {ready: {}}} | ready: true
-                    false | status: {properties: {phase: {}}} | phase: Pending
-                    true | status: {properties: {phase: {}}} | phase: Running
+                    apps/v1 DaemonSet | '' | seen: 3, desiredNumberScheduled: 2, numberReady: 2 | daemonset
+                    apps/v1 StatefulSet | '' | replicas: 1, readyReplicas: 1, updateRevision: b | statefulset
+                    apps/v1 StatefulSet | replicas: 0 | '' | statefulset-controller
+                    apps/v1 ReplicaSet | '' | readyReplicas: 1 | replicaset
+                    v1 ReplicationController | '' | readyReplicas: 1 | replicationcontroller
+                    v1 PersistentVolume | '' | phase: Pending | persistentvolume-binder
+                    v1 ResourceQuota | hard: {pods: 3} | '' | resourcequota
+                    policy/v1 PodDisruptionBudget | '' | '' | disruption
+                    autoscaling/v2 HorizontalPodAutoscaler | '' | '' | horizontal-pod-autoscaler-controller
                     """)
-    void aCustomResourceFollowsItsSchema(boolean ready, String properties, String status) {
-        Tree definition =
-                tree(
-                        "subresources: {status: {}}, schema: {openAPIV3Schema: {properties: {"
-                                + properties
-                                + "}}}");
-        assertThat(ReadyCheck.isReady(item("gateway.k8s.io/v1 Shop", "", status), definition))
-                .isEqualTo(ready);
+    void lessIsNeededWithoutTheController(String type, String spec, String status, String name) {
+        Tree item = item(type, spec, status);
+        assertThat(ReadyCheck.isReady(item, controllers(true, "*"))).isTrue();
+        assertThat(ReadyCheck.isReady(item, controllers(false, "*,-" + name))).isTrue();
+        assertThat(ReadyCheck.isReady(item, controllers(false, name))).isFalse();
+        assertThat(ReadyCheck.isReady(item, controllers(false, "*,-job"))).isFalse();
     }
 
-    @Test
-    void withoutTheSubresourceTheStatusIsOneGenerationBehind() {
-        Tree definition =
-                tree("schema: {openAPIV3Schema: {x-kubernetes-preserve-unknown-fields: true}}");
-        String status = "conditions: [{type: Ready, status: 'True'}], seen: ";
-        assertThat(ReadyCheck.isReady(item("a.org/v1 Shop", "", status + 2), definition)).isTrue();
-        assertThat(ReadyCheck.isReady(item("a.org/v1 Shop", "", status + 1), definition)).isFalse();
+    private static Controllers controllers(boolean apiOnly, String selection) {
+        return Controllers.of(
+                new ClusterSettings(
+                        1,
+                        2,
+                        apiOnly,
+                        false,
+                        List.of(),
+                        List.of("--kube-controller-manager-arg=controllers=" + selection)));
     }
 
     @Test
     void explainsWhyAnObjectIsNotReady() {
-        assertThat(ReadyCheck.isReady(MISSING, MISSING)).isFalse();
+        assertThat(ReadyCheck.isReady(MISSING, Controllers.ALL)).isFalse();
         assertThat(StatusText.of(MISSING)).isEqualTo("it doesn't exist");
         assertThat(
                         StatusText.of(

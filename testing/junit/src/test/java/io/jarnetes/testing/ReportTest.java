@@ -2,6 +2,10 @@ package io.jarnetes.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,9 +27,9 @@ class ReportTest {
 
     @Test
     void secretValuesAreHiddenInEveryForm() {
-        assertThat(secret("hunter2\n").hide("hunter2 or aHVudGVyMgo=")).isEqualTo("*** or ***");
-        assertThat(secret("a\"bc\nsecond").hide("a\\\"bc\\nsecond")).isEqualTo("***\\n***");
-        assertThat(secret("token".repeat(400)).hide("cut " + "token".repeat(9)))
+        assertThat(secret("hunter2\n").hide("hunter2 or aHVudGVyMgo=", "")).isEqualTo("*** or ***");
+        assertThat(secret("a\"bc\nsecond").hide("a\\\"bc\\nsecond", "")).isEqualTo("***\\n***");
+        assertThat(secret("token".repeat(400)).hide("cut " + "token".repeat(9), ""))
                 .isEqualTo("cut ***");
     }
 
@@ -78,19 +82,19 @@ class ReportTest {
 
     @Test
     void parallelTestsAreLeftOut() {
-        Report.Scope scope =
-                new Report.Scope(Set.of("mine"), Set.of("mine", "theirs"), Instant.EPOCH);
+        ReportScope scope =
+                new ReportScope(Set.of("mine"), Set.of("mine", "theirs"), Instant.EPOCH, List.of());
         assertThat(
                         scope.has(
                                 ReadyCheckTest.tree(
                                         "metadata: {namespace: mine, resourceVersion: 1}"),
-                                5))
+                                revision -> revision >= 5))
                 .isTrue();
         assertThat(
                         scope.has(
                                 ReadyCheckTest.tree(
                                         "metadata: {namespace: theirs, resourceVersion: 9}"),
-                                5))
+                                revision -> revision >= 5))
                 .isFalse();
         assertThat(scope.has(new ServerNotes.Note("", "theirs", "admin", "", ""))).isFalse();
         assertThat(
@@ -100,5 +104,52 @@ class ReportTest {
                 .isFalse();
         assertThat(scope.has(new ServerNotes.Note("", "", "system:serviceaccount:mine:a", "", "")))
                 .isTrue();
+    }
+
+    @Test
+    void valuesInFilesAndUrlsAreHidden() {
+        for (String file :
+                List.of(
+                        "db.password=hunter2",
+                        "a: 1\npassword: 'hunter2' # old",
+                        "{\"a\":1,\"password\":\"hunter2\"}",
+                        "postgres://u:hunter2@db/x",
+                        "jdbc:x?password=hunter2&ssl=true",
+                        "<password>hunter2</password>")) {
+            assertThat(secret(file).hide("password hunter2 is true", ""))
+                    .as(file)
+                    .isEqualTo("password *** is true");
+        }
+        assertThat(secret("operator").hide("User a:operator", "get pods by a:operator"))
+                .isEqualTo("User a:operator");
+    }
+
+    @Test
+    void aTimeOutKeepsTheConditionsIfTheClusterCannotBeRead() {
+        KubernetesClient closed =
+                new KubernetesClientBuilder()
+                        .withConfig(
+                                new ConfigBuilder(Config.empty())
+                                        .withMasterUrl("http://127.0.0.1:0")
+                                        .build())
+                        .build();
+        closed.close();
+        Tree item =
+                ReadyCheckTest.tree(
+                        "status: {conditions: [{type: Ready, status: 'False', reason: NoLogin, message: hunter2}]}");
+        assertThat(Report.onObject(closed, Controllers.ALL, item))
+                .startsWith("Ready=False [NoLogin]\n  The cluster ")
+                .doesNotContain("hunter2");
+    }
+
+    @Test
+    void theControlPlanesOwnRefusalsComeLast() {
+        ServerNotes.Note system = new ServerNotes.Note("", "", "system:kube-scheduler", "", "");
+        ServerNotes.Note jane = new ServerNotes.Note("", "", "jane", "", "");
+        ReportScope scope = new ReportScope(Set.of(), Set.of(), Instant.EPOCH, List.of());
+        assertThat(
+                        scope.activity(start -> new ServerNotes.Recent(0, List.of(system, jane)))
+                                .notes())
+                .containsExactly(jane, system);
     }
 }

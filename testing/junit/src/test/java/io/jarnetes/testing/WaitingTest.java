@@ -4,13 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.http.BasicBuilder;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.Interceptor;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Version;
 import java.io.IOException;
@@ -19,12 +25,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("e2e")
@@ -59,6 +69,7 @@ class WaitingTest {
                 kind: %1$s
                 metadata: {name: %2$s, namespace: default}
                 spec:
+                  %5$s
                   selector: {matchLabels: {app: %2$s}}
                   template:
                     metadata: {labels: {app: %2$s}}
@@ -67,7 +78,12 @@ class WaitingTest {
                       serviceAccountName: %4$s
                       terminationGracePeriodSeconds: 0
                 """
-                        .formatted(kind, name, image, account);
+                        .formatted(
+                                kind,
+                                name,
+                                image,
+                                account,
+                                kind.equals("DaemonSet") ? "" : "replicas: 2");
         return client.resource(
                         client.getKubernetesSerialization()
                                 .unmarshal(yaml, GenericKubernetesResource.class))
@@ -107,7 +123,7 @@ class WaitingTest {
                                     .getItems())
                     .filteredOn(pod -> !pod.isMarkedForDeletion())
                     .extracting(pod -> pod.getSpec().getContainers().get(0).getImage())
-                    .containsOnly(image);
+                    .containsExactly(image, image);
         }
     }
 
@@ -118,7 +134,10 @@ class WaitingTest {
         wanted.getMetadata().setName("typed");
         wanted.getMetadata().setNamespace("default");
         Shop shop = client.resource(wanted).create();
-        assertNotReady(shop, "Shop default/typed isn't ready after 0.05 s: it has no status");
+        assertNotReady(
+                shop,
+                "Shop default/typed isn't ready after 0.05 s: it has no status",
+                "It needs a status from a controller");
 
         client.resource(shop)
                 .subresource("status")
@@ -136,6 +155,8 @@ class WaitingTest {
         assertThatThrownBy(() -> CLUSTER.awaitDeleted(shop, Duration.ZERO))
                 .hasMessageContaining(
                         "it is being deleted, and has the finalizers [example.org/tidy]");
+        assertThatThrownBy(() -> CLUSTER.awaitReady(client.pods().withName("none").get()))
+                .hasMessageStartingWith("the object to wait for is null");
         patch(shop, "{'metadata': {'finalizers': null}}");
         client.resource(wanted).create();
         CLUSTER.awaitDeleted(shop);
@@ -162,8 +183,8 @@ class WaitingTest {
                 "ImagePull",
                 "Warning events:");
         assertThatThrownBy(() -> CLUSTER.awaitReady(account, Duration.ZERO))
-                .hasMessageContainingAll("0 of 1 replicas", "serviceaccount \"nobody\" not found")
-                .hasMessageNotContaining("default/image");
+                .hasMessageContainingAll("0 of 2 replicas", "serviceaccount \"nobody\" not found")
+                .hasMessageNotContainingAny("default/image", "can't be");
     }
 
     @Test
@@ -174,6 +195,132 @@ class WaitingTest {
                         "{apiVersion: a.org/v1, kind: Unknown, metadata: {name: a}}");
         assertThatThrownBy(() ->
                         Manifests.load(client, List.of(dir.toString()), () -> {}, Duration.ZERO))
-                .hasMessageStartingWith(file + " can't be loaded: Unknown a: ");
+                .hasMessageStartingWith(
+                        file + " can't be loaded: Unknown a: the cluster doesn't serve");
+    }
+
+    /** The class drops the observed generation, so every watch event looks ready. */
+    @Test
+    void aTypedWaitWatchesInsteadOfPolling() throws Exception {
+        Shop shop = new Shop();
+        shop.getMetadata().setName("watched");
+        shop.getMetadata().setNamespace("default");
+        client.resource(shop).create();
+        report(shop, 1);
+        patch(shop, "{'spec': {'size': 2}}");
+        AtomicInteger reads = new AtomicInteger();
+        Interceptor counter =
+                new Interceptor() {
+                    @Override
+                    public void before(
+                            BasicBuilder builder, HttpRequest request, RequestTags tags) {
+                        if (request.uri().toString().endsWith("/watched")) {
+                            reads.incrementAndGet();
+                        }
+                    }
+                };
+        try (KubernetesClient counted =
+                new KubernetesClientBuilder()
+                        .withConfig(client.getConfiguration())
+                        .withHttpClientBuilderConsumer(
+                                http -> http.addOrReplaceInterceptor("count", counter))
+                        .build()) {
+            counted.getKubernetesSerialization().registerKubernetesResource(Shop.class);
+            CompletableFuture<Shop> ready =
+                    CompletableFuture.supplyAsync(() ->
+                            Waiting.awaitReady(
+                                    counted, Controllers.ALL, shop, Duration.ofHours(1)));
+            assertThatThrownBy(() -> ready.get(500, TimeUnit.MILLISECONDS))
+                    .isInstanceOf(TimeoutException.class);
+            report(shop, 2);
+            assertThat(ready.get(1, TimeUnit.MINUTES).getStatus().url()).isEqualTo("v2");
+            assertThat(reads).hasValueBetween(1, 3);
+        }
+    }
+
+    private void report(Shop shop, int generation) {
+        client.resource(shop)
+                .subresource("status")
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"status\": {\"url\": \"v%1$d\", \"observedGeneration\": %1$d}}"
+                                .formatted(generation));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "apps/v1, StatefulSet, {matchLabels: {a: b}}",
+        "apps/v1, ReplicaSet, {matchLabels: {a: b}}",
+        "v1, ReplicationController, {a: b}"
+    })
+    void aWorkloadWithoutReplicasWaitsForItsController(
+            String version, String kind, String selector) {
+        String yaml =
+                """
+                apiVersion: %s
+                kind: %s
+                metadata: {name: none, namespace: default}
+                spec:
+                  replicas: 0
+                  selector: %s
+                  template: {metadata: {labels: {a: b}}, spec: {containers: [{name: a, image: a}]}}
+                """
+                        .formatted(version, kind, selector);
+        HasMetadata ready = CLUSTER.awaitReady(client.resource(yaml).create());
+        assertThat(
+                        Tree.of(client.getKubernetesSerialization(), ready)
+                                .number("status", "observedGeneration"))
+                .isOne();
+    }
+
+    @Test
+    void anObjectWithoutItsNamespaceIsNotTakenForDeleted() {
+        ConfigMap local =
+                new ConfigMapBuilder()
+                        .withNewMetadata()
+                        .withName("held")
+                        .withFinalizers("a.org/b")
+                        .endMetadata()
+                        .build();
+        ConfigMap made = client.resource(local).inNamespace("kube-public").create();
+        assertNotReady(local, "names no namespace");
+        CLUSTER.awaitDeleted(local, Duration.ZERO);
+assertThatThrownBy(() -> CLUSTER.awaitDeleted(made, Duration.ZERO)).hasMessageEndingWith("Nobody has asked to delete it. Its owners: none");
+        client.resource(made).delete();
+        assertThatThrownBy(() -> CLUSTER.awaitDeleted(local, Duration.ZERO))
+                .hasMessageStartingWith("ConfigMap kube-public/held isn't deleted")
+                .hasMessageEndingWith("[a.org/b]");
+    }
+
+    @Test
+    void aManifestThatNeedsConversionGetsAdvice(@TempDir Path dir) throws IOException {
+        String yaml =
+                """
+                apiVersion: apiextensions.k8s.io/v1
+                kind: CustomResourceDefinition
+                metadata: {name: toys.b.org}
+                spec:
+                  group: b.org
+                  scope: Cluster
+                  names: {plural: toys, kind: Toy}
+                  conversion:
+                    strategy: Webhook
+                    webhook:
+                      conversionReviewVersions: [v1]
+                      clientConfig: {service: {namespace: default, name: none}}
+                  versions:
+                    - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}
+                    - {name: v2, served: true, storage: false, schema: {openAPIV3Schema: {type: object}}}
+                ---
+                {apiVersion: b.org/v2, kind: Toy, metadata: {name: a}}
+                """;
+        Files.writeString(dir.resolve("a.yaml"), yaml);
+        assertThatThrownBy(() ->
+                        Manifests.load(
+                                client,
+                                List.of(dir.toString()),
+                                () -> {},
+                                JarnetesCluster.PATIENCE))
+                .hasMessageEndingWith("in the test, after redirectWebhooks");
     }
 }

@@ -21,6 +21,8 @@ import tools.jackson.databind.node.ObjectNode;
 public record MissingAddons(Set<String> missing, boolean simulated, Listers listers)
         implements AdmissionPlugin {
 
+    private static final String USE_WORKERS = ". Use real workers: jarnetes up --workers 2";
+
     public static final String METRICS = "metrics-server";
 
     /** For whoever reads the metrics of simulated nodes, or has an autoscaler read them. */
@@ -60,7 +62,7 @@ public record MissingAddons(Set<String> missing, boolean simulated, Listers list
             List<String> before = warnings(write, write.oldObject());
             warnings.stream()
                     .filter(text -> !before.contains(text))
-                    .forEach(write.warnings().andThen(RequestRecorder::missing));
+                    .forEach(write.warnings().andThen(MissingAddons::warnTest));
         }
     }
 
@@ -160,8 +162,7 @@ public record MissingAddons(Set<String> missing, boolean simulated, Listers list
         }
         String cure =
                 simulated
-                        ? "%s: the nodes are simulated. Use real workers: jarnetes up --workers 2"
-                                + " --addons=%s"
+                        ? useWorkers("%s") + " --addons=%s"
                         : "%s, unless you have installed something for it: start the workers with"
                                 + " --addons=%2$s, or in Compose with ADDONS=%2$s";
         return Optional.of(cure.formatted(effect, addon));
@@ -173,6 +174,12 @@ public record MissingAddons(Set<String> missing, boolean simulated, Listers list
 
     /** Completes a warning about something that simulated nodes can't do. */
     public static String useWorkers(String effect) {
-        return effect + ": the nodes are simulated. Use real workers: jarnetes up --workers 2";
+        return effect + ": the nodes are simulated" + USE_WORKERS;
+    }
+
+    /** Shows a warning in a Java test's output. A test's cluster can't have real workers. */
+    public static void warnTest(String warning) {
+        int advice = warning.indexOf(USE_WORKERS);
+        RequestRecorder.missing(advice < 0 ? warning : warning.substring(0, advice));
     }
 }

@@ -18,7 +18,6 @@ import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.ServedResources;
 import io.jarnetes.apiserver.server.storage.StoredObject;
-import io.jarnetes.apiserver.server.trace.RequestRecorder;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Quantity;
@@ -164,7 +163,7 @@ final class SimulatedMetrics {
         } else {
             body.setAll(items.getFirst());
         }
-        RequestRecorder.missing(MissingAddons.SIMULATED_USAGE);
+        MissingAddons.warnTest(MissingAddons.SIMULATED_USAGE);
         Stream.concat(Stream.of(MissingAddons.SIMULATED_USAGE), invalid.stream().limit(1))
                 .forEach(text -> response.addHeader("Warning", Warnings.header(text)));
         response.sendText(200, "application/json", body + "\n");

@@ -94,7 +94,7 @@ public final class RequestRecorder {
     }
 
     /**
-     * The request goes on without a webhook's answer.
+     * The request goes on without the answer of a webhook whose Pods are simulated.
      *
      * @param why must not quote the webhook's response, which may contain a Secret's values
      */
@@ -103,7 +103,8 @@ public final class RequestRecorder {
             RequestRecorder recorder = CURRENT.get();
             String text = "admission webhook \"" + webhook + "\" was skipped: " + why;
             recorder.notes.add(recorder.note(Kind.SKIPPED, text));
-            recorder.notes.warn(text, recorder.request() + ": " + text);
+            String advice = ". To serve it from the test, call JarnetesCluster.redirectWebhooks";
+            recorder.notes.warn(text, recorder.request() + ": " + text + advice);
         }
     }
 

@@ -1,0 +1,97 @@
+package io.jarnetes.testing;
+
+import io.jarnetes.testing.Manifests.Manifest;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** Orders loaded objects, so that each comes after those that it needs. */
+final class ManifestOrder {
+
+    /** Admission looks these kinds up when others are created. */
+    private static final String PREREQUISITES =
+            "ServiceAccount|Secret|ConfigMap|LimitRange|.*\\.k8s\\.io/(.*Class|.*Role|.*RoleBinding)";
+
+    /** Within a stage, objects keep the order of their files. */
+    private enum Stage {
+        DEFINITIONS,
+        PREREQUISITES,
+        OBJECTS
+    }
+
+    private ManifestOrder() {}
+
+    static List<Manifest> of(List<Manifest> all) {
+        List<Manifest> ordered = new ArrayList<>();
+        List<Manifest> last = new ArrayList<>();
+        int fixed = 0;
+        for (Manifest manifest : all) {
+            if (!manifest.isAdmission()) {
+                ordered.add(manifest);
+            } else if (comesLast(manifest, all)) {
+                last.add(manifest);
+            } else {
+                // The user has chosen which objects this one checks, so none may move past it.
+                sortFrom(fixed, ordered);
+                ordered.add(manifest);
+                fixed = ordered.size();
+            }
+        }
+        sortFrom(fixed, ordered);
+        ordered.addAll(last);
+        return ordered;
+    }
+
+    private static void sortFrom(int first, List<Manifest> list) {
+        list.subList(first, list.size()).sort(Comparator.comparing(ManifestOrder::stage));
+    }
+
+    private static Stage stage(Manifest manifest) {
+        Tree object = manifest.object();
+        if (object.groupKind().equals("Namespace")
+                || object.group().equals("apiextensions.k8s.io")) {
+            return Stage.DEFINITIONS;
+        }
+        return manifest.file().inFolder() && object.groupKind().matches(PREREQUISITES)
+                ? Stage.PREREQUISITES
+                : Stage.OBJECTS;
+    }
+
+    /** A webhook that runs in Pods would refuse everything until they are ready. */
+    private static boolean comesLast(Manifest admission, List<Manifest> all) {
+        List<Tree> hooks = admission.object().list("webhooks");
+        return admission.file().inFolder()
+                || (!hooks.isEmpty() && hooks.stream().noneMatch(hook -> hasAddress(hook, all)));
+    }
+
+    /** Whether the object's CRD has a conversion webhook that no order can make reachable. */
+    static boolean lacksConversion(Tree object, List<Manifest> all) {
+        return all.stream()
+                .map(each -> each.object().at("spec"))
+                .filter(spec ->
+                        object.groupKind()
+                                .equals(spec.text("group") + "/" + spec.text("names", "kind")))
+                .anyMatch(spec -> !hasAddress(spec.at("conversion", "webhook"), all));
+    }
+
+    private static boolean hasAddress(Tree hook, List<Manifest> all) {
+        Tree service = hook.at("clientConfig", "service");
+        return !service.has()
+                || all.stream().anyMatch(each -> givesAddress(each.object(), service));
+    }
+
+    private static boolean givesAddress(Tree object, Tree service) {
+        String name =
+                switch (object.groupKind()) {
+                    case "Service" ->
+                            object.map("spec", "selector").isEmpty()
+                                    ? object.text("metadata", "name")
+                                    : "";
+                    case "discovery.k8s.io/EndpointSlice" ->
+                            object.text("metadata", "labels", "kubernetes.io/service-name");
+                    default -> "";
+                };
+        String namespace = object.namespace().isEmpty() ? "default" : object.namespace();
+        return name.equals(service.text("name")) && namespace.equals(service.text("namespace"));
+    }
+}
