@@ -114,7 +114,7 @@ final class JarnetesExtension
             LazyCluster outer = DefaultClient.JVM.claimAround(context).orElse(cluster);
             StaleClientWarnings.JVM
                     .check(context.getRequiredTestClass(), cluster, outer)
-                    .forEach(ServerNotes::warn);
+                    .forEach(Warnings::print);
         }
     }
 

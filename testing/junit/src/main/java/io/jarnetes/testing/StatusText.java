@@ -47,11 +47,17 @@ final class StatusText {
         return String.join("; ", parts);
     }
 
-/** A further line about an object that should be gone; empty if it is being deleted. */
-static String missingDeletion(Tree item) {
- List<String> owners = item.list("metadata", "ownerReferences").stream().map(owner -> owner.text("kind") + " " + owner.text("name")).toList();
- return ReadyCheck.isAlive(item) ? "\n  Nobody has asked to delete it. Its owners: " + (owners.isEmpty() ? "none" : String.join(", ", owners)) : "";
-}
+    /** A further line about an object that should be gone; empty if it is being deleted. */
+    static String missingDeletion(Tree item) {
+        List<String> owners =
+                item.list("metadata", "ownerReferences").stream()
+                        .map(owner -> owner.text("kind") + " " + owner.text("name"))
+                        .toList();
+        return ReadyCheck.isAlive(item)
+                ? "\n  Nobody has asked to delete it. Its owners: "
+                        + (owners.isEmpty() ? "none" : String.join(", ", owners))
+                : "";
+    }
 
     /** Leaves out all free text, which may quote a Secret. */
     static String withoutMessages(Tree item) {

@@ -113,7 +113,10 @@ final class Waiting {
                 uid == null
                         && waiting.asked.namespace().isEmpty()
                         && waiting.resource.get() == null;
-        waiting.await(gone, false, now -> waiting.timeOut("isn't deleted", now) + StatusText.missingDeletion(now));
+        waiting.await(
+                gone,
+                false,
+                now -> waiting.timeOut("isn't deleted", now) + StatusText.missingDeletion(now));
         if (unclear) {
             waiting.namesakes(item).forEach(waiting::awaitNamesake);
         }

@@ -89,6 +89,7 @@ class FailureReporterTest {
                 .containsOnlyOnce("\"shops.example.org\" was skipped")
                 .containsOnlyOnce("\"optional.example.org\" was skipped")
                 .containsOnlyOnce("WatchList=false")
+                .containsOnlyOnce("webhook for Toy has only simulated Pods. To serve it")
                 .containsOnlyOnce("this NetworkPolicy is not enforced")
                 .contains(
                         "create shops in ",
@@ -163,6 +164,13 @@ class FailureReporterTest {
         @Test
         @Order(1)
         void passes(KubernetesClient client) {
+            assertThatThrownBy(() ->
+                            Manifests.load(
+                                    client,
+                                    List.of("needs-conversion.yaml"),
+                                    () -> {},
+                                    JarnetesCluster.PATIENCE))
+                    .hasMessageEndingWith("in the test, after redirectWebhooks");
             shop(client, "default", "earlier");
             create(
                     client,

@@ -285,42 +285,11 @@ class WaitingTest {
         ConfigMap made = client.resource(local).inNamespace("kube-public").create();
         assertNotReady(local, "names no namespace");
         CLUSTER.awaitDeleted(local, Duration.ZERO);
-assertThatThrownBy(() -> CLUSTER.awaitDeleted(made, Duration.ZERO)).hasMessageEndingWith("Nobody has asked to delete it. Its owners: none");
+        assertThatThrownBy(() -> CLUSTER.awaitDeleted(made, Duration.ZERO))
+                .hasMessageEndingWith("Nobody has asked to delete it. Its owners: none");
         client.resource(made).delete();
         assertThatThrownBy(() -> CLUSTER.awaitDeleted(local, Duration.ZERO))
                 .hasMessageStartingWith("ConfigMap kube-public/held isn't deleted")
                 .hasMessageEndingWith("[a.org/b]");
-    }
-
-    @Test
-    void aManifestThatNeedsConversionGetsAdvice(@TempDir Path dir) throws IOException {
-        String yaml =
-                """
-                apiVersion: apiextensions.k8s.io/v1
-                kind: CustomResourceDefinition
-                metadata: {name: toys.b.org}
-                spec:
-                  group: b.org
-                  scope: Cluster
-                  names: {plural: toys, kind: Toy}
-                  conversion:
-                    strategy: Webhook
-                    webhook:
-                      conversionReviewVersions: [v1]
-                      clientConfig: {service: {namespace: default, name: none}}
-                  versions:
-                    - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}
-                    - {name: v2, served: true, storage: false, schema: {openAPIV3Schema: {type: object}}}
-                ---
-                {apiVersion: b.org/v2, kind: Toy, metadata: {name: a}}
-                """;
-        Files.writeString(dir.resolve("a.yaml"), yaml);
-        assertThatThrownBy(() ->
-                        Manifests.load(
-                                client,
-                                List.of(dir.toString()),
-                                () -> {},
-                                JarnetesCluster.PATIENCE))
-                .hasMessageEndingWith("in the test, after redirectWebhooks");
     }
 }

@@ -5,6 +5,8 @@ import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.reviews.HookClient;
 import io.jarnetes.apiserver.server.reviews.HookClients;
 import io.jarnetes.apiserver.server.reviews.HookException;
+import io.jarnetes.apiserver.server.reviews.SimulatedServerException;
+import io.jarnetes.apiserver.server.trace.RequestRecorder;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.GoJson;
 import io.jarnetes.kubemodel.Trees;
@@ -44,6 +46,9 @@ record ConversionHook(JsonNode configuration, HookClients clients) {
         try {
             converted = ask(sent, to);
         } catch (HookException e) {
+            if (e.getCause() instanceof SimulatedServerException) {
+                RequestRecorder.unconverted(from.kind());
+            }
             throw ApiException.unclassified(about + " failed: " + e.getMessage());
         }
         if (converted.size() != sent.size()) {

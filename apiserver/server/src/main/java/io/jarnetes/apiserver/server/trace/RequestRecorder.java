@@ -22,6 +22,9 @@ public final class RequestRecorder {
                     + "|secrets( \"[^\"]*\")? is forbidden"
                     + "(: (User \".*|exceeded quota.*|ValidatingAdmissionPolicy '[^']*'))?";
 
+    private static final String REDIRECT =
+            ". To serve it from the test, call JarnetesCluster.redirectWebhooks";
+
     private final RequestNotes notes;
     private final String verb;
     private final String resource;
@@ -103,9 +106,13 @@ public final class RequestRecorder {
             RequestRecorder recorder = CURRENT.get();
             String text = "admission webhook \"" + webhook + "\" was skipped: " + why;
             recorder.notes.add(recorder.note(Kind.SKIPPED, text));
-            String advice = ". To serve it from the test, call JarnetesCluster.redirectWebhooks";
-            recorder.notes.warn(text, recorder.request() + ": " + text + advice);
+            recorder.notes.warn(text, recorder.request() + ": " + text + REDIRECT);
         }
+    }
+
+    /** The request needs a conversion webhook whose Pods are simulated. */
+    public static void unconverted(String kind) {
+        missing("the conversion webhook for " + kind + " has only simulated Pods" + REDIRECT);
     }
 
     /** The call of a webhook with the failure policy Ignore has failed. */
