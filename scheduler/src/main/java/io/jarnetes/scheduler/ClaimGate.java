@@ -39,7 +39,7 @@ final class ClaimGate {
                             .of(Resource.RESOURCE_CLAIMS)
                             .handle(Informer.Handler.of(_ -> queue.moveRefusedBy(PLUGIN)));
         }
-        return PodResourceClaim.all(pod).stream()
+        return pod.resourceClaims().stream()
                         .filter(PodResourceClaim::needed)
                         .allMatch(this::isUsable)
                 || isNoLongerServed();

@@ -52,7 +52,7 @@ final class GeneratedClaims {
 
     void reconcile(Pod pod) {
         ObjectNode next = pod.copy();
-        for (PodResourceClaim wanted : PodResourceClaim.all(pod)) {
+        for (PodResourceClaim wanted : pod.resourceClaims()) {
             if (wanted.templateName().isEmpty() || !wanted.needed()) {
                 continue;
             }

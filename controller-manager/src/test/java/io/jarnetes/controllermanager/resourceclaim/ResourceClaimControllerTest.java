@@ -8,7 +8,7 @@ import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.TestObjects;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
-import io.jarnetes.kubemodel.parts.PodResourceClaim;
+import io.jarnetes.kubemodel.objects.Pod;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +33,8 @@ class ResourceClaimControllerTest {
 
     /** The claim that the pod's status names, which must be the only one. */
     private KubeObject claim() {
-        String name = PodResourceClaim.all(world.get(Resource.PODS, "p")).getFirst().claimName();
+        String name =
+                new Pod(world.get(Resource.PODS, "p")).resourceClaims().getFirst().claimName();
         assertThat(world.names(Resource.RESOURCE_CLAIMS)).containsExactly(name);
         return world.get(Resource.RESOURCE_CLAIMS, name);
     }

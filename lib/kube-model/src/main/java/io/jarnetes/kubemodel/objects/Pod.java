@@ -6,6 +6,7 @@ import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.parts.Container;
 import io.jarnetes.kubemodel.parts.ContainerStatus;
 import io.jarnetes.kubemodel.parts.PodAffinityTerm;
+import io.jarnetes.kubemodel.parts.PodResourceClaim;
 import io.jarnetes.kubemodel.parts.PodVolume;
 import io.jarnetes.kubemodel.parts.PreferredNodes;
 import io.jarnetes.kubemodel.parts.TopologySpreadConstraint;
@@ -66,6 +67,10 @@ public final class Pod extends KubeObject {
             }
         }
         return keys;
+    }
+
+    public List<PodResourceClaim> resourceClaims() {
+        return Trees.all(at("spec", "resourceClaims"), each -> new PodResourceClaim(this, each));
     }
 
     public List<Toleration> tolerations() {

@@ -2,15 +2,10 @@ package io.jarnetes.kubemodel.parts;
 
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
-import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /** An item of a pod's {@code spec.resourceClaims}. */
 public record PodResourceClaim(KubeObject pod, JsonNode tree) {
-
-    public static List<PodResourceClaim> all(KubeObject pod) {
-        return Trees.all(pod.at("spec", "resourceClaims"), each -> new PodResourceClaim(pod, each));
-    }
 
     /** The name by which the pod's containers refer to it. */
     public String name() {
