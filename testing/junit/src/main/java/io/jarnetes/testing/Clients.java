@@ -34,7 +34,7 @@ final class Clients {
 
     /**
      * Loads the classes for the real client, which can't be made before the control plane has
-     * chosen its port and token. Jackson and the HTTP client are independent, so each has a thread.
+     * chosen its port and token. On two processors, more threads gain nothing.
      */
     static void loadClasses() {
         if (LOADED.getAndSet(true)) {
@@ -42,25 +42,17 @@ final class Clients {
         }
         // Netty's events would start Java's flight recorder, even if nobody records.
         System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
-        inBackground(() -> http().newBuilder().build().close());
         inBackground(() -> {
             KubernetesSerialization json = new KubernetesSerialization();
             json.unmarshal(json.asJson(new Namespace()), Namespace.class);
+            http().newBuilder().build().close();
         });
     }
 
     /** Returns the client, which may be before the server listens. */
     static KubernetesClient connect(Config config) {
-        HttpClient http = http().newBuilder(config).build();
+        KubernetesClient client = build(config);
         // The client repeats this request until the server listens; its answer doesn't matter.
-        inBackground(() ->
-                http.sendAsync(
-                                http.newHttpRequestBuilder()
-                                        .uri(config.getMasterUrl() + "version")
-                                        .build(),
-                                byte[].class)
-                        .join());
-        KubernetesClient client = build(http, config);
         inBackground(() -> client.namespaces().withName("default").get());
         return client;
     }
@@ -99,10 +91,7 @@ final class Clients {
 
     /** Returns a client that only {@link #close} can close. */
     static KubernetesClient build(Config config) {
-        return build(http().newBuilder(config).build(), config);
-    }
-
-    private static KubernetesClient build(HttpClient http, Config config) {
+        HttpClient http = http().newBuilder(config).build();
         return new SharedClient(
                 new KubernetesClientImpl(http, config, null, new KubernetesSerialization()));
     }
