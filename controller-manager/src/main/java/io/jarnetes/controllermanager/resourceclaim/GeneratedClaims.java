@@ -15,7 +15,6 @@ import io.jarnetes.kubemodel.parts.PodResourceClaim;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -44,7 +43,7 @@ final class GeneratedClaims {
                 claims.index(
                         BY_POD,
                         claim ->
-                                Stream.ofNullable(claim.controller())
+                                Optional.ofNullable(claim.controller()).stream()
                                         .map(OwnerReference::uid)
                                         .toList());
         this.templates = templates;
