@@ -19,10 +19,13 @@ final class UserProjects {
     static final String GUIDE = "docs/guide/java-tests.md";
     static final String ADDRESS = "https://example.org/jarnetes";
 
-    /** Reuses other artifacts from the local Maven repository, but none of ours. */
+    /**
+     * Reuses other artifacts from the local Maven repository, but none of ours. The folders of the
+     * examples' libraries are created first, so that their downloads are kept.
+     */
     private static final String OTHERS =
             """
-            mkdir -p %1$s/io
+            mkdir -p %1$s/io ~/.m2/repository/io/{quarkus,smallrye,javaoperatorsdk,micrometer}
             for each in ~/.m2/repository/* ~/.m2/repository/io/*; do
               case "$each" in
                 */repository/io | */io/jarnetes) ;;
