@@ -19,8 +19,10 @@ record CustomReadyCheck(Tree definition, Model model) {
 
     /** Operators have many more words for success than for work in progress and failure. */
     private static final String UNFINISHED =
-            "(?is)(?!running|serving|listening|watching)[a-z]+ing(?-i:([^A-Za-z]|[A-Z][a-z]).*)?"
-                    + "|.*(pending|progress|fail|error|invalid|degraded).*"
+            "(?is)(?!running|serving|listening|watching|streaming|replicating|monitoring|accepting)"
+                    + "[a-z]+ing(?-i:([^A-Za-z]|[A-Z][a-z]).*)?"
+                    + "|.*(pending|progress|fail|(?<!no)error|invalid|degraded).*"
+                    + "|.*(reject|denied|timed?_?out|backoff|crash|abort|unschedulable|unreachable).*"
                     + "|(not(?!if)|un(known|ready|healthy|available|bound)).*|new|init|initial|queued";
 
     /** The caller's class for the object. */
@@ -123,7 +125,7 @@ record CustomReadyCheck(Tree definition, Model model) {
                         .anyMatch(part ->
                                 part.value() instanceof String word && word.matches(UNFINISHED))
                 || Stream.of("error", "errorMessage")
-                        .anyMatch(key -> !status.text(key).matches("|false|0|\\{}"));
+                        .anyMatch(key -> !status.text(key).matches("|false|0|\\{}|\\[]"));
     }
 
     private boolean deniesReadiness(Tree item) {

@@ -20,7 +20,8 @@ final class SecretValues {
 
     /**
      * The values in a line of a configuration file or URL: quoted, up to a separator, up to the
-     * end, before a URL's host, or in an XML element. Lookaheads let the matches overlap.
+     * end, before a URL's host, in an XML element, or after a keyword and a space. Lookaheads let
+     * the matches overlap.
      */
     private static final List<Pattern> PARTS =
             Stream.of(
@@ -29,7 +30,8 @@ final class SecretValues {
                             "[=:]\\s*+(?=([^\\s\"',;&}]{1,256}+))",
                             "[=:]\\s*+(?=(.{1,256}+)$)",
                             ":(?=([^\\s:]{1,256})@)",
-                            ">([^<>]++)</")
+                            ">([^<>]++)</",
+                            "^\\s*+[^\\s#]++\\s++(?:Bearer |Basic )?(\\S++)\\s*+$")
                     .map(Pattern::compile)
                     .toList();
 

@@ -122,13 +122,17 @@ final class Waiting {
         }
     }
 
-    /** One that isn't being deleted may belong to another test, and then stays for ever. */
+    /**
+     * A namesake may belong to another test and stay for ever: if it isn't being deleted, or if it
+     * is left over in a deleted namespace.
+     */
     private void awaitNamesake(Tree other) {
         if (ReadyCheck.isAlive(other)) {
             Warnings.print(
                     "awaitDeleted got %s without a namespace and looked in default, but %s exists; pass what create() returned"
                             .formatted(asked.title(), other.title()));
-        } else {
+        } else if (ReadyCheck.isAlive(
+                Tree.get(client, "/api/v1/namespaces/" + other.namespace()))) {
             awaitDeleted(
                     client,
                     controllers,

@@ -91,6 +91,8 @@ class CustomReadyCheckTest {
                                 "Ingested",
                                 "INGESTED",
                                 "IngressReady",
+                                "Streaming",
+                                "NoErrors",
                                 "Notified"))
                 .allMatch(phase -> isReady(OPEN, Model.WITH_CONDITIONS, "{phase: " + phase + "}"));
         assertThat(
@@ -102,6 +104,9 @@ class CustomReadyCheckTest {
                                 "IN_PROGRESS",
                                 "SyncFailed",
                                 "NotReady",
+                                "Rejected",
+                                "TimedOut",
+                                "CrashLoopBackOff",
                                 "Unknown"))
                 .noneMatch(phase -> isReady(OPEN, Model.WITH_CONDITIONS, "{state: " + phase + "}"));
     }

@@ -111,6 +111,9 @@ class ReportTest {
         for (String file :
                 List.of(
                         "db.password=hunter2",
+                        "requirepass hunter2",
+                        "Authorization: Bearer hunter2",
+                        "  - hunter2",
                         "a: 1\npassword: 'hunter2' # old",
                         "{\"a\":1,\"password\":\"hunter2\"}",
                         "postgres://u:hunter2@db/x",

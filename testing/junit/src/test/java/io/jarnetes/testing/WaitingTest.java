@@ -282,14 +282,21 @@ class WaitingTest {
                         .withFinalizers("a.org/b")
                         .endMetadata()
                         .build();
-        ConfigMap made = client.resource(local).inNamespace("kube-public").create();
+        HasMetadata home =
+                client.resource("apiVersion: v1\nkind: Namespace\nmetadata: {name: other}")
+                        .create();
+        ConfigMap made = client.resource(local).inNamespace("other").create();
         assertNotReady(local, "names no namespace");
         CLUSTER.awaitDeleted(local, Duration.ZERO);
         assertThatThrownBy(() -> CLUSTER.awaitDeleted(made, Duration.ZERO))
                 .hasMessageEndingWith("Nobody has asked to delete it. Its owners: none");
         client.resource(made).delete();
         assertThatThrownBy(() -> CLUSTER.awaitDeleted(local, Duration.ZERO))
-                .hasMessageStartingWith("ConfigMap kube-public/held isn't deleted")
+                .hasMessageStartingWith("ConfigMap other/held isn't deleted")
                 .hasMessageEndingWith("[a.org/b]");
+
+        // What an earlier test has left in its deleted namespace holds nobody up.
+        client.resource(home).delete();
+        CLUSTER.awaitDeleted(local, Duration.ZERO);
     }
 }
