@@ -156,7 +156,7 @@ class KubeApiserverTest {
                         help(
                                 "      --secure-port int",
                                 "The port to serve HTTPS on (default 6443)"),
-                        help("      --vmodule string", "Accepted, without effect"),
+                        help("      --vmodule stringArray", "Accepted, without effect"),
                         help("  -v, --v int", "Log verbosity (default 0)"));
         assertThat(lines.stream().filter(line -> line.contains(" --")))
                 .hasSizeGreaterThan(100)
