@@ -4,6 +4,7 @@ import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.base.log.KlogLog;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.output.Sentence;
+import io.jarnetes.base.probe.ChallengeProbe;
 import io.jarnetes.base.probe.Probe;
 import io.jarnetes.base.probe.Problem;
 import io.jarnetes.console.ClusterViews;
@@ -38,6 +39,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The console of {@code up}, and the port for the commands that its buttons show. */
 public final class UpConsole {
@@ -64,6 +66,7 @@ public final class UpConsole {
     private final Function<Path, List<Problem>> diagnosis;
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private Consumer<List<String>> onEndpoints = _ -> {};
+    private @Nullable ChallengeProbe challenge;
 
     /**
      * @param diagnosis examines the cluster of a data directory
@@ -82,6 +85,11 @@ public final class UpConsole {
 
     public Choice choice() {
         return choice;
+    }
+
+    /** Adds the view Challenge. Call it before {@link #open}. */
+    public synchronized void show(ChallengeProbe challenge) {
+        this.challenge = challenge;
     }
 
     /** A failure ends the start only if the user has asked for a port. */
