@@ -73,6 +73,10 @@
         <directory>../compose/worker</directory>
         <targetPath>io/jarnetes/launcher/worker-image</targetPath>
       </resource>
+      <resource>
+        <directory>../challenges</directory>
+        <targetPath>io/jarnetes/launcher/challenges</targetPath>
+      </resource>
     </resources>
     <plugins>
       <plugin>

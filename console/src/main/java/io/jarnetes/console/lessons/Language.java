@@ -16,6 +16,15 @@ public enum Language {
         this.folder = folder;
     }
 
+    public String tag() {
+        return tag;
+    }
+
+    /** What the names of this language's files begin with. */
+    public String folder() {
+        return folder;
+    }
+
     static Language of(String tag) {
         if (tag.isEmpty() || tag.equals(ENGLISH.tag)) {
             return ENGLISH;

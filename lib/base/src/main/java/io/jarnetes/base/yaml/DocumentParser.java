@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.events.AliasEvent;
@@ -18,7 +19,7 @@ import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.events.SequenceStartEvent;
 import org.yaml.snakeyaml.parser.ParserImpl;
 
-/** Builds the nodes of one document from SnakeYAML's events. */
+/** Builds the nodes of documents from SnakeYAML's events. */
 final class DocumentParser {
 
     /** Half of a surrogate pair, by which JSON escapes characters beyond U+FFFF. */
@@ -30,6 +31,7 @@ final class DocumentParser {
     private final boolean surrogates;
     private final Map<String, YamlNode> anchors = new HashMap<>();
     private int depth;
+    private int lastLine;
 
     private DocumentParser(String text) {
         LoaderOptions options = new LoaderOptions();
@@ -40,16 +42,41 @@ final class DocumentParser {
 
     /** The first document; null where there is none. */
     static @Nullable YamlNode first(String text) throws YamlException {
+        return new DocumentParser(text).next();
+    }
+
+    /** All documents. An error has its true line, whereas Go's messages may be off by one. */
+    static List<YamlNode> all(String text) throws YamlException {
         DocumentParser parser = new DocumentParser(text);
+        List<YamlNode> documents = new ArrayList<>();
         try {
-            parser.events.getEvent();
-            if (parser.events.getEvent().is(Event.ID.StreamEnd)) {
+            for (YamlNode node = parser.next(); node != null; node = parser.next()) {
+                documents.add(node);
+            }
+        } catch (YamlException e) {
+            throw e.at(parser.lastLine + 1);
+        }
+        return documents;
+    }
+
+    private @Nullable YamlNode next() throws YamlException {
+        anchors.clear();
+        try {
+            if (events.checkEvent(Event.ID.StreamStart)) {
+                events.getEvent();
+            }
+            if (events.getEvent().is(Event.ID.StreamEnd)) {
                 return null;
             }
-            YamlNode root = parser.node();
-            parser.events.getEvent();
+            YamlNode root = node();
+            events.getEvent();
             return root;
         } catch (MarkedYAMLException e) {
+            // The scanner misses a colon or a closing quote only in a later line.
+            boolean unfinished =
+                    String.valueOf(e.getContext()).matches(".* a (simple key|quoted scalar)");
+            Mark mark = unfinished ? e.getContextMark() : e.getProblemMark();
+            lastLine = mark == null ? lastLine : mark.getLine();
             throw YamlException.of(GoProblems.message(e));
         } catch (NumberFormatException e) {
             // SnakeYAML doesn't expect an escape that is cut off, or above 2^31.
@@ -62,6 +89,7 @@ final class DocumentParser {
     private YamlNode node() throws YamlException {
         Event event = events.getEvent();
         int line = event.getStartMark() == null ? 0 : event.getStartMark().getLine();
+        lastLine = line;
         return switch (event) {
             case AliasEvent alias -> alias(line, alias.getAnchor());
             case ScalarEvent scalar -> anchored(scalar, scalar(line, scalar));

@@ -155,7 +155,7 @@ final class NodeDecoder {
         }
     }
 
-    private static boolean isMerge(YamlNode key) {
+    static boolean isMerge(YamlNode key) {
         return key instanceof YamlNode.Scalar scalar
                 && scalar.text().equals("<<")
                 && (scalar.plain() || scalar.tag().equals(MERGE));

@@ -17,7 +17,7 @@ public final class Printable {
     }
 
     /** Keeps line feeds and tabs. JSON stays valid and keeps its meaning. */
-    static String text(String text) {
+    public static String text(String text) {
         return escaped(IN_TEXT, text);
     }
 

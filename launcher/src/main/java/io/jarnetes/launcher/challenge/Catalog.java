@@ -1,0 +1,58 @@
+package io.jarnetes.launcher.challenge;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.jarnetes.launcher.challenge.format.Folder;
+import io.jarnetes.launcher.challenge.format.Text;
+import io.jarnetes.launcher.text.UserException;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** The built-in challenges. The build copies the folder {@code challenges} into the jar. */
+public final class Catalog {
+
+    private static final String ROOT = "/io/jarnetes/launcher/challenges/";
+
+    private Catalog() {}
+
+    /** In the order in which a student should try them. */
+    public static List<String> names() {
+        try (InputStream in = Catalog.class.getResourceAsStream(ROOT + "order.txt")) {
+            if (in == null) {
+                throw new IllegalStateException("this jar was built without challenges/order.txt");
+            }
+            return new String(in.readAllBytes(), UTF_8)
+                    .lines()
+                    .filter(name ->
+                            Catalog.class.getResource(ROOT + name + "/" + Folder.DEFINITION)
+                                    != null)
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    public static Optional<Folder> find(String name) {
+        return names().contains(name) ? Optional.of(Folder.inJar(ROOT, name)) : Optional.empty();
+    }
+
+    /** The built-in challenge of this name, or else the folder at this path. */
+    public static Folder resolve(String nameOrPath) {
+        return find(nameOrPath).orElseGet(() -> Folder.read(existing(nameOrPath)));
+    }
+
+    private static Path existing(String path) {
+        // Unlike Path, File takes any text as a name.
+        if (path.isEmpty() || !new File(path).exists()) {
+            throw new UserException(
+                    "\"%s\" is neither a challenge nor a folder: `jarnetes challenge list` shows the names"
+                            .formatted(Text.printable(path)));
+        }
+        return Path.of(path);
+    }
+}

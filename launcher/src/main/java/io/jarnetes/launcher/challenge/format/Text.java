@@ -1,0 +1,41 @@
+package io.jarnetes.launcher.challenge.format;
+
+import io.jarnetes.console.lessons.Language;
+import io.jarnetes.inspect.registry.Printable;
+
+/** A text in both languages. Control characters are escaped, so it is safe to print. */
+public record Text(String english, String chinese) {
+
+    public Text {
+        english = printable(english);
+        chinese = printable(chinese);
+    }
+
+    /** A text that has no translation. */
+    public static Text of(String both) {
+        return new Text(both, both);
+    }
+
+    /** Reads one line from a map's key {@code text}, and its optional key {@code zh-TW}. */
+    public static Text read(Entry map) {
+        String english = line(map.get("text"));
+        return new Text(english, map.find(Language.CHINESE.tag()).map(Text::line).orElse(english));
+    }
+
+    private static String line(Entry entry) {
+        String text = entry.text().strip().replaceAll("\\s+", " ");
+        if (text.isEmpty()) {
+            throw entry.mistake(entry.key() + " is empty");
+        }
+        return text;
+    }
+
+    /** Escapes all control characters but line feeds and tabs. */
+    public static String printable(String text) {
+        return Printable.text(text);
+    }
+
+    public String in(Language language) {
+        return language == Language.CHINESE ? chinese : english;
+    }
+}
