@@ -24,7 +24,7 @@ public final class MemberCommand extends OwnCommand {
 
               stop, start      ends it in order; starts it, without waiting until it is ready
               restart          stops and starts it; with no NAME, restarts all and undoes faults
-              mend             undoes all faults, and starts all that is stopped
+              mend             undoes all faults, and starts all that is stopped; off in a challenge
 
             Only for members of etcd:
 

@@ -8,9 +8,11 @@ import io.jarnetes.base.probe.ProbeEvent;
 import io.jarnetes.base.probe.Tap;
 import io.jarnetes.etcd.server.probe.MemberProbe;
 import io.jarnetes.launcher.ComponentStatus;
+import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.FaultFile;
 import io.jarnetes.launcher.directory.MemberSlot;
+import io.jarnetes.launcher.directory.Spoilers;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
@@ -127,6 +129,11 @@ public final class MemberFaults implements Probe {
         if (action == MemberAction.MEND) {
             if (!name.isEmpty()) {
                 throw new IllegalArgumentException("mend is for all members, so name none");
+            }
+            if (ChallengeFiles.isChallenge(dir)) {
+                throw new IllegalArgumentException(
+                        "mend is off in a challenge, because the repair is your task; "
+                                + Spoilers.hint(dir));
             }
             return;
         }

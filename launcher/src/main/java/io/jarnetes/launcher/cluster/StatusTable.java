@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The output of {@code status}: what the components answer, together with what {@code up} knows of
@@ -19,6 +20,7 @@ public final class StatusTable {
 
     private final List<ComponentHealth> rows = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
+    private final List<String> remarks = new ArrayList<>();
 
     public StatusTable(List<ComponentHealth> answers, List<ComponentStatus> statuses, Instant now) {
         for (ComponentHealth answer : answers) {
@@ -109,7 +111,12 @@ public final class StatusTable {
 
     /** Adds a line below the table, which doesn't make the cluster unhealthy. */
     public void remark(String sentence) {
-        notes.add(sentence);
+        remarks.add(sentence);
+    }
+
+    /** Leaves only the components' own errors below the table. */
+    public void dropRemarks() {
+        remarks.clear();
     }
 
     public List<ComponentHealth> rows() {
@@ -117,7 +124,7 @@ public final class StatusTable {
     }
 
     public List<String> notes() {
-        return List.copyOf(notes);
+        return Stream.concat(notes.stream(), remarks.stream()).toList();
     }
 
     public boolean healthy() {
@@ -132,6 +139,6 @@ public final class StatusTable {
         cells.add(TITLES);
         rows.forEach(row -> cells.add(row.cells()));
         String table = Columns.text(cells, width);
-        return notes.isEmpty() ? table : table + "\n" + String.join("\n", notes) + "\n";
+        return notes().isEmpty() ? table : table + "\n" + String.join("\n", notes()) + "\n";
     }
 }

@@ -31,8 +31,9 @@ public final class MemberFile {
      */
     public record Advice(String name, boolean learner, String cause, List<String> commands) {
 
-        public String sentence() {
-            return cause + "; run `" + String.join("`, then `", commands) + "`";
+        public String sentence(Path dir) {
+            String cure = "run `" + String.join("`, then `", commands) + "`";
+            return cause + "; " + Spoilers.cureOrHint(dir, cure);
         }
 
         /**
@@ -136,7 +137,8 @@ public final class MemberFile {
                                                 each.name(),
                                                 each.learner(),
                                                 each.cause(),
-                                                String.join("\t", each.commands())))
+                                                Spoilers.cureOrHint(
+                                                        dir, String.join("\t", each.commands()))))
                         .collect(Collectors.joining()));
     }
 

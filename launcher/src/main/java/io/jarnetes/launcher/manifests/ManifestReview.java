@@ -20,6 +20,8 @@ import tools.jackson.databind.JsonNode;
  */
 public record ManifestReview(Manifests manifests) {
 
+    public static final String NOT_MOUNTED = "no hostPath is mounted";
+
     private static final Pattern EFFECTIVE =
             Pattern.compile(
                     "metadata\\.(name|labels|annotations|creationTimestamp)|status|dataDirectory"
@@ -80,8 +82,8 @@ public record ManifestReview(Manifests manifests) {
                 unmounted(manifest).stream().filter(flag -> !usual.contains(flag)).toList();
         if (!flags.isEmpty()) {
             warnings.add(
-                    "no hostPath is mounted for %s; that works here, but not on a real node"
-                            .formatted(String.join(", ", flags)));
+                    "%s for %s; that works here, but not on a real node"
+                            .formatted(NOT_MOUNTED, String.join(", ", flags)));
         }
         return warnings;
     }

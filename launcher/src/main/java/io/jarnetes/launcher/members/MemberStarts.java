@@ -17,6 +17,7 @@ import io.jarnetes.launcher.directory.FaultFile;
 import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.directory.MemberList;
 import io.jarnetes.launcher.directory.MemberSlot;
+import io.jarnetes.launcher.directory.Spoilers;
 import io.jarnetes.launcher.directory.Swap;
 import io.jarnetes.launcher.snapshot.OneCluster;
 import io.jarnetes.launcher.status.Cures;
@@ -91,9 +92,11 @@ public final class MemberStarts implements Switches.NewMembers, AutoCloseable {
             membership.load();
             membership.admitReplacements();
             if (!fresh && !OneCluster.hasData(dir) && hasRunBefore()) {
+                String cure =
+                        "`%s` shows backups".formatted(new Cures(dir).jarnetes("snapshot", "list"));
                 notices.accept(
-                        "no member of etcd has data, so this is a new, empty cluster; `%s` shows backups"
-                                .formatted(new Cures(dir).jarnetes("snapshot", "list")));
+                        "no member of etcd has data, so this is a new, empty cluster; "
+                                + Spoilers.cureOrHint(dir, cure));
             }
         } catch (UserException e) {
             refusal = Sentence.of(e);

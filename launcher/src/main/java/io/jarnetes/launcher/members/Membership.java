@@ -186,13 +186,10 @@ final class Membership {
         }
         Optional<String> problem = urls.problem(member);
         if (problem.isPresent() && reported.add(problem.get())) {
-            notices.accept(
-                    "%s keeps its port: %s; run `%s`"
-                            .formatted(
-                                    slot.name(),
-                                    problem.get(),
-                                    cures.updateMember(
-                                            member.id(), lines.peerUrl(slot.peerPort()))));
+            String cure =
+                    cures.recommend(
+                            cures.updateMember(member.id(), lines.peerUrl(slot.peerPort())));
+            notices.accept("%s keeps its port: %s; %s".formatted(slot.name(), problem.get(), cure));
         }
         return problem.isPresent() ? slot.peerPort() : port;
     }
@@ -259,8 +256,8 @@ final class Membership {
         return adviceForUnstarted().stream()
                 .findFirst()
                 .map(advice ->
-                        "`up` names etcd's members etcd-N, regardless of the name in `etcdctl member add`; run `%s`"
-                                .formatted(cures.startMember(advice.name())));
+                        "`up` names etcd's members etcd-N, regardless of the name in `etcdctl member add`; %s"
+                                .formatted(cures.recommend(cures.startMember(advice.name()))));
     }
 
     /** Admits added members that reuse the peer port of a removed one whose folder is deleted. */
@@ -400,7 +397,7 @@ final class Membership {
                 cures);
     }
 
-    private static UserException refusal(Advice advice) {
-        return new UserException(advice.sentence());
+    private UserException refusal(Advice advice) {
+        return new UserException(advice.sentence(dir));
     }
 }

@@ -2,6 +2,7 @@ package io.jarnetes.launcher.members;
 
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.launcher.cluster.CommandLines;
+import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.directory.MemberFile.Advice;
 import io.jarnetes.launcher.directory.MemberList;
 import io.jarnetes.launcher.status.Cures;
@@ -66,12 +67,13 @@ record StartAdvice(
     /** For a member that has run, and whose data is gone. */
     Advice lost(CommandLines.Member lost, Member member, boolean replacementAdded) {
         String name = lost.name();
-        String cause =
-                "%s has lost its data in %s, so it must be replaced".formatted(name, lost.folder());
+        String cause = "%s has lost its data in %s".formatted(name, lost.folder());
         return new Advice(
                 name,
                 member.learner(),
-                withQuorum(cause),
+                ChallengeFiles.isChallenge(cures.dir())
+                        ? cause
+                        : withQuorum(cause + ", so it must be replaced"),
                 canHaveQuorum()
                         ? cures.replaceMember(lost, member.id(), member.learner(), replacementAdded)
                         : cures.restoreFrom(survivors));

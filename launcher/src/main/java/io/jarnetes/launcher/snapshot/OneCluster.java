@@ -6,6 +6,7 @@ import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.directory.MemberFile;
 import io.jarnetes.launcher.directory.MemberList;
+import io.jarnetes.launcher.directory.Spoilers;
 import io.jarnetes.launcher.directory.Swap;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
@@ -248,8 +249,11 @@ public final class OneCluster {
         String command =
                 "jarnetes snapshot restore FILE "
                         + ShellSyntax.current().line(DataDirectory.naming(dir));
+        String cure =
+                "`%s` restores all of them together, from a snapshot or from the folder of a stopped member"
+                        .formatted(command.strip());
         return new UserException(
-                "etcd's members don't form one cluster: %s; `%s` restores all of them together, from a snapshot or from the folder of a stopped member"
-                        .formatted(why, command.strip()));
+                "etcd's members don't form one cluster: %s; %s"
+                        .formatted(why, Spoilers.cureOrHint(dir, cure)));
     }
 }

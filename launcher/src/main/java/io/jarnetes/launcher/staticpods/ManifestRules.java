@@ -3,6 +3,7 @@ package io.jarnetes.launcher.staticpods;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.directory.MemberData;
+import io.jarnetes.launcher.directory.Spoilers;
 import io.jarnetes.launcher.manifests.Manifest;
 import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.text.UserException;
@@ -57,14 +58,18 @@ public final class ManifestRules {
                 return Optional.of(folder + " is inside a data folder of etcd; use its parent");
             }
             if (!MemberData.exists(folder)) {
+                String cure =
+                        "restore a snapshot into it with `etcdutl snapshot restore FILE --data-dir FOLDER`";
                 return Optional.of(
                         folder
-                                + " has no data for etcd; restore a snapshot into it with `etcdutl snapshot restore FILE --data-dir FOLDER`");
+                                + " has no data for etcd; "
+                                + Spoilers.cureOrHint(manifests.dir(), cure));
             }
             if (others.stream().anyMatch(other -> other.folder().equals(folder))) {
                 return Optional.of(folder + " belongs to another member");
             }
         }
+        String recovery = "to recover a cluster, use `jarnetes snapshot restore`";
         return Stream.concat(
                         Stream.of("wal-dir", "config-file"),
                         others.isEmpty() ? Stream.<String>empty() : Stream.of("force-new-cluster"))
@@ -73,6 +78,7 @@ public final class ManifestRules {
                 .map(flag ->
                         "--"
                                 + flag
-                                + " would separate this member from its data or from the others; to recover a cluster, use `jarnetes snapshot restore`");
+                                + " would separate this member from its data or from the others; "
+                                + Spoilers.cureOrHint(manifests.dir(), recovery));
     }
 }

@@ -18,6 +18,7 @@ import io.jarnetes.launcher.cluster.Survey;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.MemberSlot;
 import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.directory.Spoilers;
 import io.jarnetes.launcher.manifests.Manifest;
 import io.jarnetes.launcher.manifests.ManifestReview;
 import io.jarnetes.launcher.manifests.ManifestWriter;
@@ -173,7 +174,9 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
                         ? before.pod()
                         : new StaticPod(
                                 manifest.running(),
-                                new ManifestReview(manifests).warnings(manifest),
+                                Spoilers.harmless(
+                                        manifests.dir(),
+                                        new ManifestReview(manifests).warnings(manifest)),
                                 time.clock());
         Active now = new Active(manifest, pod, manifest.isComponent() ? pod.start() : null);
         active.put(manifest.key(), now);

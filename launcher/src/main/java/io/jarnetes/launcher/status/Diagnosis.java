@@ -5,6 +5,7 @@ import io.jarnetes.launcher.cluster.ComponentHealth;
 import io.jarnetes.launcher.cluster.MemberAnswers;
 import io.jarnetes.launcher.cluster.StatusTable;
 import io.jarnetes.launcher.cluster.Survey;
+import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.keys.ClusterPki;
@@ -18,7 +19,8 @@ import java.util.concurrent.CompletableFuture;
 /**
  * What is wrong with a running cluster at one moment. The layers are checked from the bottom up:
  * certificates, etcd, the API server, and its clients. What fails above a broken layer is an
- * effect, and not a finding of its own.
+ * effect, and not a finding of its own. On a challenge's cluster, callers get only {@link
+ * Symptoms}.
  */
 public final class Diagnosis {
 
@@ -56,9 +58,12 @@ public final class Diagnosis {
 
     /**
      * Checks only the files in {@code pki} and, if they are intact, whether the stored values can
-     * be decrypted.
+     * be decrypted. Finds nothing in a challenge.
      */
     public static List<Finding> ofKeys(Path dir) {
+        if (ChallengeFiles.isChallenge(dir)) {
+            return List.of();
+        }
         List<Finding> files = CertificateCheck.findings(dir, false);
         return files.isEmpty() ? EncryptionCheck.inEtcd(dir) : files;
     }
@@ -103,6 +108,11 @@ public final class Diagnosis {
             new ManifestCheck(seen, found, manifests.get()).explainClients();
         }
         reportUnexplained();
+        if (ChallengeFiles.isChallenge(seen.cures().dir())) {
+            table().dropRemarks();
+            // These are about the student's own edits, which must not be ignored silently.
+            manifests.ifPresent(all -> new ManifestCheck(seen, found, all).warn(all.files()));
+        }
     }
 
     /**
@@ -212,14 +222,22 @@ public final class Diagnosis {
 
     /** Everything that is wrong, the root cause first; empty for a healthy cluster. */
     public List<Finding> findings() {
-        return found.isEmpty()
-                ? List.of()
-                : found.all().stream().map(seen.cures()::connected).toList();
+        return shown(found.all());
     }
 
     /** The findings that keep the cluster from becoming ready until somebody repairs it. */
     public List<Finding> causes() {
-        return findings().stream().filter(found::blocks).toList();
+        return shown(found.all().stream().filter(found::blocks).toList());
+    }
+
+    private List<Finding> shown(List<Finding> findings) {
+        if (findings.isEmpty()) {
+            return List.of();
+        }
+        Path dir = seen.cures().dir();
+        return ChallengeFiles.isChallenge(dir)
+                ? List.of(Symptoms.ofComponents(dir, table().rows()))
+                : findings.stream().map(seen.cures()::connected).toList();
     }
 
     public StatusTable table() {

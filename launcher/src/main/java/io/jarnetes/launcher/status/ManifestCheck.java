@@ -6,6 +6,7 @@ import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.LeaderLease;
 import io.jarnetes.launcher.directory.MemberList;
 import io.jarnetes.launcher.directory.MemberSlot;
+import io.jarnetes.launcher.directory.Spoilers;
 import io.jarnetes.launcher.manifests.Manifest;
 import io.jarnetes.launcher.manifests.ManifestReview;
 import io.jarnetes.launcher.manifests.ManifestWriter;
@@ -29,15 +30,9 @@ record ManifestCheck(Evidence seen, Findings found, Manifests manifests) {
      * @param blameEdits false if something else explains unhealthy components
      */
     void run(boolean blameEdits) {
-        List<CommandLines.Line> lines =
-                seen.survey().lines().all().stream()
-                        .filter(CommandLines.Line::hasManifest)
-                        .toList();
         List<Manifest> files = manifests.files();
-        new ManifestReview(manifests)
-                .warnings(files, lines.stream().map(CommandLines.Line::component).toList())
-                .forEach(seen.table()::remark);
-        for (CommandLines.Line line : lines) {
+        warn(files);
+        for (CommandLines.Line line : lines()) {
             String name = line.component();
             Manifest manifest = Manifests.chosen(files).get(name);
             if (manifest == null || !manifest.isValid()) {
@@ -52,6 +47,17 @@ record ManifestCheck(Evidence seen, Findings found, Manifests manifests) {
                 checkValid(name, manifest, blameEdits);
             }
         }
+    }
+
+    /** Remarks on files and fields that have no effect. */
+    void warn(List<Manifest> files) {
+        List<String> names = lines().stream().map(CommandLines.Line::component).toList();
+        Spoilers.harmless(manifests.dir(), new ManifestReview(manifests).warnings(files, names))
+                .forEach(seen.table()::remark);
+    }
+
+    private List<CommandLines.Line> lines() {
+        return seen.survey().lines().all().stream().filter(CommandLines.Line::hasManifest).toList();
     }
 
     private void checkValid(String name, Manifest manifest, boolean blameEdits) {

@@ -1,10 +1,14 @@
 package io.jarnetes.launcher.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.base.probe.MemberAction;
+import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.directory.FaultFile;
 import io.jarnetes.launcher.directory.Remembered;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** No component is started here. */
 class MemberFaultsTest {
 
-    @Test
-    void statusSeesNoOldFaultsWhileARestoreWaitsForTheCluster(@TempDir Path dir) {
+    private final List<Map<String, String>> duringRestore = new ArrayList<>();
+
+    private MemberFaults faults(Path dir) {
         CommandLines lines = CommandLines.ofLastStart(dir, Remembered.read(dir));
         Components components =
                 new Components(
@@ -28,15 +33,31 @@ class MemberFaultsTest {
                         _ -> {});
         EtcdMembers members = new EtcdMembers();
         members.register("etcd-1");
-        List<Map<String, String>> duringRestore = new ArrayList<>();
         Controls controls =
                 new Controls(
                         members,
                         components,
                         new Switches(components, lines, _ -> {}),
                         _ -> duringRestore.add(FaultFile.read(dir)));
-        MemberFaults faults = new MemberFaults(controls, dir, "jarnetes");
+        return new MemberFaults(controls, dir, "jarnetes");
+    }
 
+    @Test
+    void aChallengeIsNotMended(@TempDir Path dir) throws IOException {
+        Files.createDirectories(ChallengeFiles.folder(dir));
+        Files.createFile(ChallengeFiles.definition(dir));
+        MemberFaults faults = faults(dir);
+        faults.act(MemberAction.CUT, "etcd-1");
+        assertThatThrownBy(() -> faults.act(MemberAction.MEND, ""))
+                .hasMessageContainingAll("off in a challenge", "challenge hint");
+        assertThat(FaultFile.read(dir)).containsEntry("etcd-1", "cut off");
+        faults.act(MemberAction.CONNECT, "etcd-1");
+        assertThat(FaultFile.read(dir)).isEmpty();
+    }
+
+    @Test
+    void statusSeesNoOldFaultsWhileARestoreWaitsForTheCluster(@TempDir Path dir) {
+        MemberFaults faults = faults(dir);
         faults.act(MemberAction.CUT, "etcd-1");
         assertThat(FaultFile.read(dir)).containsEntry("etcd-1", "cut off");
         faults.restore("staged");

@@ -3,6 +3,8 @@ package io.jarnetes.launcher.manifests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.launcher.directory.ChallengeFiles;
+import io.jarnetes.launcher.directory.Spoilers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,6 +71,22 @@ class ManifestsTest {
                 .contains("--v=4 instead of --v=2")
                 .doesNotContain("--own", "--port");
         assertThat(warnings()).isEmpty();
+    }
+
+    @Test
+    void noWarningPointsAtAChallengesWrongFlag() throws IOException {
+        start("--v=0");
+        edit("--v=0", "--cert-file=/wrong.crt");
+        Files.copy(manifests().file(ETCD), manifests().folder().resolve("etcd.bak"));
+        Path dir = manifests().dir();
+        assertThat(Spoilers.harmless(dir, warnings()))
+                .anyMatch(text -> text.contains("--cert-file"));
+        Files.createDirectories(ChallengeFiles.folder(dir));
+        Files.createFile(ChallengeFiles.definition(dir));
+        assertThat(Spoilers.harmless(dir, warnings()))
+                .singleElement()
+                .asString()
+                .contains("etcd.bak");
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.cluster.CommandLines;
+import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.directory.MemberFile;
@@ -182,6 +183,31 @@ class MembershipTest {
         Folders.delete(dir.resolve("etcd-1"));
         assertThatThrownBy(() -> membership.starting("etcd-3", true))
                 .hasMessageContainingAll("no quorum", "member stop etcd-2", "snapshot restore");
+    }
+
+    @Test
+    void aChallengeGetsReasonsWithoutRecipes() throws IOException {
+        Files.createDirectories(ChallengeFiles.folder(dir));
+        Files.createFile(ChallengeFiles.definition(dir));
+        Folders.delete(dir.resolve("etcd-3"));
+        List<String> said = new ArrayList<>();
+        assertThatThrownBy(() -> membership.starting("etcd-3", true))
+                .hasMessageContaining("has lost its data")
+                .satisfies(e -> said.add(e.toString()));
+        remove(1);
+        assertThatThrownBy(() -> membership.admit("etcd-1"))
+                .hasMessageContaining("old member's data")
+                .satisfies(e -> said.add(e.toString()));
+        add(0xa, freeUrl());
+        set(started(2, "etcd-2", lines.apiserverUrl()));
+        said.add(notices.getFirst());
+        said.add(membership.nameHint().orElseThrow());
+        said.add(MemberFile.unstarted(dir).getFirst().toString());
+        for (String text : said) {
+            assertThat(text)
+                    .contains("challenge hint")
+                    .doesNotContain("jarnetes etcdctl", "member start", "replaced", "restore");
+        }
     }
 
     @Test
