@@ -5,6 +5,8 @@ declare namespace Api {
     readOnly: boolean;
     command: string;
     salvage: string[];
+    /** The command that continues the cluster's challenge; empty if it has none. */
+    challenge: string;
   }
   interface Marks {
     source: string;
@@ -216,6 +218,7 @@ declare namespace Api {
     tag: string;
     children?: Node[];
     href?: string;
+    start?: number;
     lesson?: string;
     lang?: string;
   }
@@ -224,6 +227,21 @@ declare namespace Api {
     id: string;
     number: number | null;
     title: string;
+  }
+
+  interface Challenge {
+    title: string;
+    story: Node[];
+    /** Only those that have been revealed. */
+    hints: Node[][];
+    hintCount: number;
+    connect: string;
+    solution: string;
+  }
+  interface Goal {
+    text: string;
+    met: boolean;
+    reason: string;
   }
 
   interface UsageRows {
@@ -259,6 +277,9 @@ declare namespace Api {
     raft: Raft;
     "raft/action": { command: string };
     "raft/events": { next: number; skipped: number; events: RaftEvent[] };
+    challenge: Challenge;
+    "challenge/goals": { goals: Goal[] };
+    "challenge/hint": object;
     lessons: { lessons: Lesson[] };
     lesson: Lesson & { body: Node[] };
     "lesson/check": { holds: boolean; why: string };

@@ -3,7 +3,6 @@ package io.jarnetes.console;
 import io.jarnetes.base.probe.Problem;
 import io.jarnetes.console.http.Feature;
 import io.jarnetes.console.http.Routes;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
@@ -15,33 +14,18 @@ import java.util.function.Supplier;
  */
 public final class Findings implements Feature {
 
-    private static final long FRESH_NANOS = Duration.ofSeconds(2).toNanos();
-
-    private final Supplier<List<Problem>> diagnosis;
-    private final LongSupplier nanos;
-    private List<Problem> last = List.of();
-    private long staleAtNanos;
+    private final SharedResult<List<Problem>> findings;
 
     /**
      * @param diagnosis may take seconds
      * @param nanos a monotonic clock
      */
     public Findings(Supplier<List<Problem>> diagnosis, LongSupplier nanos) {
-        this.diagnosis = diagnosis;
-        this.nanos = nanos;
-        this.staleAtNanos = nanos.getAsLong();
+        findings = new SharedResult<>(diagnosis, nanos);
     }
 
     @Override
     public void addTo(Routes routes) {
-        routes.get("/api/findings", _ -> Map.of("findings", current()));
-    }
-
-    private synchronized List<Problem> current() {
-        if (nanos.getAsLong() - staleAtNanos >= 0) {
-            last = diagnosis.get();
-            staleAtNanos = nanos.getAsLong() + FRESH_NANOS;
-        }
-        return last;
+        routes.get("/api/findings", _ -> Map.of("findings", findings.get()));
     }
 }

@@ -1,5 +1,6 @@
 package io.jarnetes.console;
 
+import io.jarnetes.base.probe.ChallengeProbe;
 import io.jarnetes.console.http.Feature;
 import io.jarnetes.console.http.Feed;
 import io.jarnetes.console.http.Routes;
@@ -28,15 +29,30 @@ public final class StoreViews implements Feature {
     private final Mirror mirror;
     private final Describer describer;
     private final Follower follower;
+    private final @Nullable ChallengeProbe challenge;
 
     /**
      * @param salvage the report of {@code --salvage}; empty without that flag
+     * @param challenge the command that continues the cluster's challenge; empty if it has none
      */
     record Info(
-            Map<String, String> source, boolean readOnly, String command, List<String> salvage) {}
+            Map<String, String> source,
+            boolean readOnly,
+            String command,
+            List<String> salvage,
+            String challenge) {}
 
     /** Starts to read the store, in the background. */
     public StoreViews(Source source, ConsoleConfig config, Requests requests) {
+        this(source, config, requests, null);
+    }
+
+    public StoreViews(
+            Source source,
+            ConsoleConfig config,
+            Requests requests,
+            @Nullable ChallengeProbe challenge) {
+        this.challenge = challenge;
         this.source = source;
         this.config = config;
         mirror = new Mirror(requests);
@@ -53,7 +69,8 @@ public final class StoreViews implements Feature {
                         config.command(),
                         source.store() instanceof SalvagedStore salvaged
                                 ? ReportText.of(salvaged)
-                                : List.of());
+                                : List.of(),
+                        challenge == null ? "" : challenge.task().start());
         routes.get("/api/info", _ -> info);
         routes.get("/api/state", _ -> mirror.state());
         routes.events("state", StateFeed::new);

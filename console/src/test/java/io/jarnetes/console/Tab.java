@@ -79,15 +79,23 @@ final class Tab implements AutoCloseable {
                 .map(line -> JsonMapper.shared().readTree(line.substring("data: ".length())));
     }
 
+    /** Returns the HTTP status. */
+    int post(String target) {
+        HttpRequest post =
+                request(target)
+                        .header("Content-Type", "application/json")
+                        .POST(HttpRequest.BodyPublishers.noBody())
+                        .build();
+        return http.sendAsync(post, HttpResponse.BodyHandlers.discarding()).join().statusCode();
+    }
+
     private <T> T send(String target, HttpResponse.BodyHandler<T> body) {
+        return http.sendAsync(request(target).build(), body).join().body();
+    }
+
+    private HttpRequest.Builder request(String target) {
         URI address = URI.create("http://127.0.0.1:" + console.port() + "/api/" + target);
-        return http.sendAsync(
-                        HttpRequest.newBuilder(address)
-                                .header("Authorization", "Bearer " + token)
-                                .build(),
-                        body)
-                .join()
-                .body();
+        return HttpRequest.newBuilder(address).header("Authorization", "Bearer " + token);
     }
 
     void awaitState(String field, Object value) {

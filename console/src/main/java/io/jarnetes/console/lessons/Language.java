@@ -25,7 +25,7 @@ public enum Language {
         return folder;
     }
 
-    static Language of(String tag) {
+    public static Language of(String tag) {
         if (tag.isEmpty() || tag.equals(ENGLISH.tag)) {
             return ENGLISH;
         }

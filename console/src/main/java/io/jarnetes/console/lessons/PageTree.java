@@ -34,8 +34,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Turns a lesson's Markdown into the tree that the page shows. */
-final class PageTree {
+/** Turns the Markdown of a lesson or a challenge into the tree that the page shows. */
+public final class PageTree {
     private static final Pattern DETAILS = Pattern.compile("<details>\\s*<summary>(.*)</summary>");
     private static final Pattern LESSON =
             Pattern.compile(
@@ -45,23 +45,50 @@ final class PageTree {
                             + LessonFiles.ID
                             + ")\\.md(#.*)?");
 
+    /** Deeper markup stays text, because the JSON writer and the page recurse. */
+    private static final int MAX_NESTING = 32;
+
+    private static final int MAX_TABLE_CELLS = 10_000;
+
+    private static final Parser PARSER =
+            Parser.builder()
+                    .extensions(
+                            List.of(TablesExtension.builder().maxCells(MAX_TABLE_CELLS).build()))
+                    .maxOpenBlockParsers(MAX_NESTING)
+                    .maxInlineNesting(MAX_NESTING)
+                    .build();
+
     private final Language language;
     private final List<Check> checks;
+    private final boolean isLesson;
 
     PageTree(Language language, List<Check> checks) {
-        this.language = language;
-        this.checks = checks;
+        this(language, checks, true);
     }
 
-    /** Everything but the title. */
+    private PageTree(Language language, List<Check> checks, boolean isLesson) {
+        this.language = language;
+        this.checks = checks;
+        this.isLesson = isLesson;
+    }
+
+    /** For a text that anybody may have written. All of its HTML is shown as text. */
+    public static ArrayNode ofForeign(String markdown) {
+        PageTree tree = new PageTree(Language.ENGLISH, List.of(), false);
+        try {
+            return tree.of(markdown);
+        } catch (IllegalArgumentException e) {
+            // The parser refuses a table with too many cells.
+            ArrayNode body = JsonNodeFactory.instance.arrayNode();
+            tree.block("", markdown, body);
+            return body;
+        }
+    }
+
+    /** Everything but a lesson's title. */
     ArrayNode of(String markdown) {
         ArrayNode body = JsonNodeFactory.instance.arrayNode();
-        children(
-                Parser.builder()
-                        .extensions(List.of(TablesExtension.create()))
-                        .build()
-                        .parse(markdown),
-                body);
+        children(PARSER.parse(markdown), body);
         return body;
     }
 
@@ -73,8 +100,8 @@ final class PageTree {
         for (Node node = parent.getFirstChild(); node != null; node = node.getNext()) {
             String html =
                     switch (node) {
-                        case HtmlBlock block -> block.getLiteral().strip();
-                        case HtmlInline inline -> inline.getLiteral();
+                        case HtmlBlock block when isLesson -> block.getLiteral().strip();
+                        case HtmlInline inline when isLesson -> inline.getLiteral();
                         default -> "";
                     };
             Matcher details = DETAILS.matcher(html);
@@ -94,7 +121,10 @@ final class PageTree {
 
     private void add(Node node, ArrayNode into) {
         switch (node) {
-            case Heading title when title.getLevel() == 1 -> {}
+            case Heading title when isLesson && title.getLevel() == 1 -> {}
+            case HtmlBlock html -> block("", html.getLiteral(), into);
+            case HtmlInline html -> into.add(html.getLiteral());
+            case OrderedList list -> children(list, numbered(list, into));
             case Text text -> into.add(text.getLiteral());
             case SoftLineBreak _ -> into.add("\n");
             case Code code -> element("code", into).add(code.getLiteral());
@@ -107,10 +137,9 @@ final class PageTree {
 
     private static @Nullable String tag(Node node) {
         return switch (node) {
-            case Heading heading -> "h" + Math.min(heading.getLevel(), 4);
+            case Heading heading -> "h" + Math.clamp(heading.getLevel(), 2, 4);
             case Paragraph _ -> "p";
             case BulletList _ -> "ul";
-            case OrderedList _ -> "ol";
             case ListItem _ -> "li";
             case StrongEmphasis _ -> "strong";
             case Emphasis _ -> "em";
@@ -126,6 +155,13 @@ final class PageTree {
         };
     }
 
+    private static ArrayNode numbered(OrderedList list, ArrayNode into) {
+        return into.addObject()
+                .put("tag", "ol")
+                .put("start", list.getMarkerStartNumber())
+                .putArray("children");
+    }
+
     private static ArrayNode element(String tag, ArrayNode into) {
         return into.addObject().put("tag", tag).putArray("children");
     }
@@ -134,11 +170,11 @@ final class PageTree {
      * Other files of the repository aren't in the jar, so only the text of a link to them stays.
      */
     private ArrayNode link(String target, ArrayNode into) {
-        if (target.startsWith("https://")) {
+        if (target.startsWith("https://") || target.startsWith("http://")) {
             return into.addObject().put("tag", "a").put("href", target).putArray("children");
         }
         Matcher lesson = LESSON.matcher(target);
-        if (!lesson.matches()) {
+        if (!isLesson || !lesson.matches()) {
             return into;
         }
         Language other = language == Language.ENGLISH ? Language.CHINESE : Language.ENGLISH;
@@ -157,7 +193,7 @@ final class PageTree {
                         .put("text", text.stripTrailing())
                         .putNull("check");
         ArrayNode commands = block.putArray("commands");
-        if (!info.startsWith("console")) {
+        if (!info.startsWith("console") || !text.startsWith("$ ")) {
             return;
         }
         for (String step : text.split("(?m)^\\$ ", -1)) {

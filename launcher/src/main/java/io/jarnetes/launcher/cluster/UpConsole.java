@@ -7,6 +7,7 @@ import io.jarnetes.base.output.Sentence;
 import io.jarnetes.base.probe.ChallengeProbe;
 import io.jarnetes.base.probe.Probe;
 import io.jarnetes.base.probe.Problem;
+import io.jarnetes.console.ChallengeView;
 import io.jarnetes.console.ClusterViews;
 import io.jarnetes.console.Console;
 import io.jarnetes.console.ConsoleConfig;
@@ -33,6 +34,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -203,9 +205,13 @@ public final class UpConsole {
                     cluster.useEndpoints(urls);
                     ((ClusterReader) source.store()).useEndpoints(urls);
                 };
-        return List.of(
-                cluster,
-                new Findings(() -> diagnosis.apply(dir), System::nanoTime),
-                new StoreViews(source, config, cluster.requests()));
+        List<Feature> views = new ArrayList<>();
+        views.add(cluster);
+        views.add(new Findings(() -> diagnosis.apply(dir), System::nanoTime));
+        views.add(new StoreViews(source, config, cluster.requests(), challenge));
+        if (challenge != null) {
+            views.add(new ChallengeView(challenge, System::nanoTime));
+        }
+        return views;
     }
 }

@@ -1,5 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import { asApiError, eventsAddress, logIn, request } from "./api.js";
+import { chooseHome } from "./route.js";
 
 const RETRY_MILLIS = 1000;
 
@@ -53,6 +54,7 @@ function connect(report) {
     // Unlike EventSource, a plain request tells why it has failed.
     const info = await request("info");
     if (closed) return;
+    chooseHome(info);
     events = new EventSource(eventsAddress());
     events.addEventListener("state", ({ data }) =>
       report({ phase: "open", info, state: JSON.parse(data) }),

@@ -1,4 +1,5 @@
 import { recall } from "./storage.js";
+import challenge from "../challenge/texts.js";
 import lessons from "../lessons/texts.js";
 import raft from "../raft/texts.js";
 import registry from "../registry/texts.js";
@@ -6,7 +7,7 @@ import ripple from "../ripple/texts.js";
 import shell from "../shell/texts.js";
 import values from "../values/texts.js";
 
-const TEXTS = { ...shell, ...values, ...registry, ...ripple, ...raft, ...lessons };
+const TEXTS = { ...shell, ...values, ...registry, ...ripple, ...raft, ...lessons, ...challenge };
 const NUMBER = new Intl.NumberFormat("en");
 const TIME = new Intl.DateTimeFormat("en-GB", { timeStyle: "medium" });
 

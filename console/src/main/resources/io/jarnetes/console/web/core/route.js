@@ -7,11 +7,18 @@ const AMEND_MILLIS = 120;
 /** The fragment that the address bar is about to show. */
 let pending = "";
 let timer = 0;
+let home = "registry";
+
+/** @param {Api.Info} info decides which view an address without one shows */
+export function chooseHome({ challenge }) {
+  home = challenge ? "challenge" : "registry";
+  dispatchEvent(new Event("amend"));
+}
 
 /** What is on screen stands in the address, as `#/VIEW?PARAMS`. */
 export function currentRoute() {
   const [, view, query] = /^#\/?([^?]*)\??(.*)$/.exec(pending || location.hash) ?? [];
-  return { view: view || "registry", params: Object.fromEntries(new URLSearchParams(query)) };
+  return { view: view || home, params: Object.fromEntries(new URLSearchParams(query)) };
 }
 
 export function useRoute() {

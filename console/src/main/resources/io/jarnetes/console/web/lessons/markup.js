@@ -5,16 +5,16 @@ import { CommandLine } from "../ui/commands.js";
 import { Check } from "./check.js";
 
 const TAGS =
-  /^(h[234]|p|[uo]l|li|strong|em|code|blockquote|[hb]r|table|thead|tbody|t[rhd]|details|summary)$/;
+  /^(h[234]|p|ul|li|strong|em|code|blockquote|[hb]r|table|thead|tbody|t[rhd]|details|summary)$/;
 
 /**
- * Builds a lesson from the server's tree, with known elements and no attributes but links.
+ * Builds a text from the server's tree, with known elements and attributes only.
  *
  * @param {Api.Node} node
- * @param {string} id the lesson's
+ * @param {string} [id] the lesson's, for its checks
  * @returns {Children}
  */
-export function showNode(node, id) {
+export function showNode(node, id = "") {
   if (typeof node === "string") return node;
   if ("commands" in node) return h(Block, { block: node, id });
   const children = node.children?.map((child) => showNode(child, id));
@@ -22,6 +22,7 @@ export function showNode(node, id) {
     return h("a", { href: link("lessons", { id: node.lesson, lang: node.lang }) }, children);
   if (/^https?:\/\//.test(node.href ?? ""))
     return h("a", { href: node.href, target: "_blank", rel: "noreferrer" }, children);
+  if (node.tag === "ol") return h("ol", { start: node.start }, children);
   return TAGS.test(node.tag) ? h(node.tag, null, children) : children;
 }
 

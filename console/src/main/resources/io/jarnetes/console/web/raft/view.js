@@ -20,17 +20,17 @@ const POLL_MILLIS = 400;
  *
  * @param {ViewProps} props
  */
-export function RaftView({ params }) {
+export function RaftView({ params, info }) {
   const result = useQuery("raft", {}, { everyMillis: POLL_MILLIS });
   return whenLoaded(result, (raft) =>
     raft.unavailable
       ? h(Empty, { icon: "raft", title: t("noMembers") }, t("noMembersAdvice"))
-      : h(Cluster, { raft, replay: positive(params.replay) }),
+      : h(Cluster, { raft, info, replay: positive(params.replay) }),
   );
 }
 
-/** @param {{ raft: Api.Raft, replay?: number }} props */
-function Cluster({ raft, replay }) {
+/** @param {{ raft: Api.Raft, info: Api.Info, replay?: number }} props */
+function Cluster({ raft, info, replay }) {
   const { members } = raft;
   const { button, failure } = useActions();
   useCommand({ commands: ["etcdctl endpoint status --cluster -w table"] });
@@ -45,7 +45,13 @@ function Cluster({ raft, replay }) {
   return h(
     "div",
     { class: "view raft" },
-    h("div", { class: "panel toolbar" }, h(Verdict, raft), raft.mend && button(raft.mend)),
+    h(
+      "div",
+      { class: "panel toolbar" },
+      h(Verdict, raft),
+      info.challenge && h("span", { class: "muted" }, t("challenge.noMend")),
+      raft.mend && button(info.challenge ? { ...raft.mend, enabled: false } : raft.mend),
+    ),
     h(
       "section",
       { class: "panel", "aria-label": t("stage") },

@@ -2,25 +2,32 @@ import { Fragment, h } from "preact";
 import { useEffect, useErrorBoundary } from "preact/hooks";
 import { chooseLanguage, t } from "../core/language.js";
 import { useRoute } from "../core/route.js";
-import { CommandBar } from "../ui/commands.js";
+import { CommandBar, CommandLine } from "../ui/commands.js";
 import { Empty, Notice } from "../ui/states.js";
 import { useConnection } from "../core/connection.js";
+import { ChallengeView } from "../challenge/view.js";
 import { LessonsView } from "../lessons/view.js";
 import { RaftView } from "../raft/view.js";
 import { RegistryView } from "../registry/view.js";
 import { RippleView } from "../ripple/view.js";
-import { Header, VIEW_NAMES } from "./header.js";
+import { Header, viewNames } from "./header.js";
 import { SalvageReport } from "../values/salvage.js";
 
 /** @import { Connection } from "../core/connection.js" */
 
-/** @type {Record<typeof VIEW_NAMES[number], import("preact").FunctionComponent<ViewProps>>} */
-const VIEWS = { registry: RegistryView, ripple: RippleView, raft: RaftView, lessons: LessonsView };
+/** @type {Record<ReturnType<typeof viewNames>[number], import("preact").FunctionComponent<ViewProps>>} */
+const VIEWS = {
+  challenge: ChallengeView,
+  registry: RegistryView,
+  ripple: RippleView,
+  raft: RaftView,
+  lessons: LessonsView,
+};
 
 export function App() {
   const { view, params } = useRoute();
   const connection = useConnection();
-  const name = VIEW_NAMES.find((known) => known === view);
+  const name = viewNames(connection).find((known) => known === view);
   chooseLanguage(params.lang);
   const title = name ? `${t(`view.${name}`)} · Jarnetes` : "Jarnetes";
   useEffect(() => {
@@ -32,8 +39,10 @@ export function App() {
     null,
     h(Header, { view, connection }),
     h("div", { class: "trouble", role: "alert" }, trouble(connection, view)),
-    // Lessons have their commands in the text.
-    name === "lessons" || !connection.state ? main : h(CommandBar, { key: view }, main),
+    // Lessons and challenges have their commands in the text.
+    name === "lessons" || name === "challenge" || !connection.state
+      ? main
+      : h(CommandBar, { key: view }, main),
   );
 }
 
@@ -42,16 +51,30 @@ export function App() {
  * @param {string} view
  */
 function trouble({ phase, info, state }, view) {
-  if (phase === "offline") return h(Notice, { tone: "bad" }, t("advice.offline"));
-  // Raft says so itself, and its buttons shouldn't move under the pointer.
-  if (phase !== "open" || view === "raft") return null;
+  if (phase === "offline")
+    return h(Notice, { tone: "bad" }, howToContinue(info) ?? t("advice.offline"));
+  // These two views say so themselves, and their buttons shouldn't move under the pointer.
+  if (phase !== "open" || view === "raft" || view === "challenge") return null;
   if (state?.status === "ok" && info?.salvage.length)
     return h(SalvageReport, { lines: info.salvage });
-  if (state?.status === "no-quorum") return h(Notice, { tone: "warn" }, t("advice.no-quorum"));
+  // The usual advice names a repair.
+  const texts = info?.challenge ? "challenge" : "advice";
+  if (state?.status === "no-quorum") return h(Notice, { tone: "warn" }, t(`${texts}.no-quorum`));
   return (
     state?.status === "unreachable" &&
-    h(Notice, { tone: "bad" }, t("advice.unreachable"), " ", state.message)
+    h(Notice, { tone: "bad" }, t(`${texts}.unreachable`), " ", state.message)
   );
+}
+
+/**
+ * Each start of a challenge has a new token, so the page can't get back in by itself.
+ *
+ * @param {Api.Info} [info] the last one known
+ */
+function howToContinue(info) {
+  return info?.challenge
+    ? [t("challenge.gone"), h(CommandLine, { command: info.challenge })]
+    : null;
 }
 
 /** @param {{ name?: keyof VIEWS, params: ViewProps["params"], connection: Connection }} props */
@@ -59,10 +82,10 @@ function Content({ name, params, connection: { phase, info, state } }) {
   const [crash] = useErrorBoundary((error) => reportError(error));
   if (crash) return h(Empty, { icon: "warning", title: t("failed") }, t("reload"));
   if (phase === "unauthorized")
-    return h(Empty, { icon: "lock", title: t("locked") }, t("lockedAdvice"));
-  if (!name) return h(Empty, { icon: "search", title: t("noView") }, t("noViewAdvice"));
+    return h(Empty, { icon: "lock", title: t("locked") }, howToContinue(info) ?? t("lockedAdvice"));
   if (!info || !state)
     return h(Empty, { icon: "clock", title: t("status.connecting") }, t("retrying"));
+  if (!name) return h(Empty, { icon: "search", title: t("noView") }, t("noViewAdvice"));
   // After a restore, the same revision may mean other data.
   const key = name === "registry" || name === "ripple" ? state.epoch : name;
   return h(VIEWS[name], { key, params, info, state });

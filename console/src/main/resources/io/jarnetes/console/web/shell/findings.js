@@ -11,9 +11,10 @@ const EVERY_MILLIS = 5000;
  * What `jarnetes status` finds. It takes only the header's spare room, and opens above the view, so
  * that no button moves under the pointer when a fault is found.
  *
- * @param {{ status?: string }} props etcd's, whose change is a reason to look again at once
+ * @param {{ status?: string, challenge: boolean }} props a change of etcd's status is a reason to
+ *   look again at once
  */
-export function Findings({ status }) {
+export function Findings({ status, challenge }) {
   const { data, error } = useQuery("findings", {}, { version: status, everyMillis: EVERY_MILLIS });
   const findings =
     error && !error.temporary
@@ -22,13 +23,15 @@ export function Findings({ status }) {
   return h(
     "div",
     { class: "findings", "aria-live": "polite" },
-    findings.length > 0 && h(List, { findings }),
+    findings.length > 0 && h(List, { findings, challenge }),
   );
 }
 
-/** @param {{ findings: Api.Finding[] }} props */
-function List({ findings }) {
+/** @param {{ findings: Api.Finding[], challenge: boolean }} props */
+function List({ findings, challenge }) {
   const [open, setOpen] = useState(false);
+  const symptom = challenge && findings[0]?.effects[0];
+  const label = symptom ? t("challenge.symptoms") : t("findings.count", { count: findings.length });
   /** @param {KeyboardEvent} event */
   const onKeyDown = ({ key }) => key === "Escape" && setOpen(false);
   return h(
@@ -37,8 +40,8 @@ function List({ findings }) {
     h(
       "button",
       { class: "quiet root-cause", "aria-expanded": open, onClick: () => setOpen(!open) },
-      h(Badge, { tone: "bad", icon: "warning" }, t("findings.count", { count: findings.length })),
-      h("span", { lang: "en" }, findings[0]?.cause),
+      h(Badge, { tone: "bad", icon: "warning" }, label),
+      h("span", { lang: "en" }, symptom || findings[0]?.cause),
     ),
     open &&
       h(

@@ -10,7 +10,12 @@ import { Findings } from "./findings.js";
 
 /** @import { Connection } from "../core/connection.js" */
 
-export const VIEW_NAMES = /** @type {const} */ (["registry", "ripple", "raft", "lessons"]);
+const VIEW_NAMES = /** @type {const} */ (["challenge", "registry", "ripple", "raft", "lessons"]);
+
+/** @param {Connection} connection */
+export function viewNames({ info }) {
+  return VIEW_NAMES.filter((name) => name !== "challenge" || info?.challenge);
+}
 
 /** @param {{ view: string, connection: Connection }} props */
 export function Header({ view, connection }) {
@@ -18,7 +23,7 @@ export function Header({ view, connection }) {
   const left = useRef(/** @type {Record<string, Params>} */ ({})).current;
   const { params } = currentRoute();
   if (view === "lessons") left[view] = { id: params.id };
-  const links = VIEW_NAMES.map((name) =>
+  const links = viewNames(connection).map((name) =>
     h(
       "a",
       { href: link(name, left[name]), "aria-current": name === view && "page" },
@@ -33,7 +38,10 @@ export function Header({ view, connection }) {
     h("nav", { "aria-label": t("views") }, links),
     connection.phase === "open" &&
       connection.info?.source.kind === "up" &&
-      h(Findings, { status: connection.state?.status }),
+      h(Findings, {
+        status: connection.state?.status,
+        challenge: Boolean(connection.info.challenge),
+      }),
     connection.info?.readOnly && h(Badge, { icon: "lock" }, t("readOnly")),
     h(Status, connection),
     h(CopyButton, { text: `${location.origin}/${linkWith({})}`, label: t("share"), icon: "link" }),

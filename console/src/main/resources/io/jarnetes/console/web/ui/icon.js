@@ -9,6 +9,7 @@ const circle = (x, y, r) => `M${x - r} ${y}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r}
 
 /** Outlines on a grid of 20 by 20. */
 export const ICONS = {
+  challenge: "M4.5 18V3M4.5 3.5H16l-3 4 3 4H4.5",
   registry: "M3 4h9M5 4v12h3M5 10h3M11 10h6M11 16h6",
   ripple: `${circle(4, 10, 1.5)}M9 6a6 6 0 0 1 0 8M13.5 3a10.5 10.5 0 0 1 0 14`,
   raft: `${circle(10, 4.5, 2.5)}${circle(4, 15, 2.5)}${circle(16, 15, 2.5)}M8.5 7l-3 5.5M11.5 7l3 5.5M7 15h6`,

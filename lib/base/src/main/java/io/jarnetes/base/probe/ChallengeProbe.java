@@ -16,7 +16,7 @@ public interface ChallengeProbe {
     }
 
     /**
-     * @param story Markdown; the console leaves out a title in its first line
+     * @param story Markdown without the title
      * @param hints Markdown without headings; only those that have been revealed
      * @param hintCount how many there are in all
      * @param connect the command that connects the student's shell

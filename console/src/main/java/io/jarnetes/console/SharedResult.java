@@ -1,0 +1,33 @@
+package io.jarnetes.console;
+
+import java.time.Duration;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The result of slow work that is done only when a tab asks, and once for all tabs. */
+final class SharedResult<T> {
+
+    private static final long FRESH_NANOS = Duration.ofSeconds(2).toNanos();
+
+    private final Supplier<T> work;
+    private final LongSupplier nanos;
+    private @Nullable T last;
+    private long staleAtNanos;
+
+    /**
+     * @param nanos a monotonic clock
+     */
+    SharedResult(Supplier<T> work, LongSupplier nanos) {
+        this.work = work;
+        this.nanos = nanos;
+    }
+
+    synchronized T get() {
+        if (last == null || nanos.getAsLong() - staleAtNanos >= 0) {
+            last = work.get();
+            staleAtNanos = nanos.getAsLong() + FRESH_NANOS;
+        }
+        return last;
+    }
+}

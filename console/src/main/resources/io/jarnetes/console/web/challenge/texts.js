@@ -1,0 +1,43 @@
+export default /** @satisfies {Texts} */ ({
+  "view.challenge": ["Challenge", "挑戰"],
+  "challenge.connect": ["Connect a shell to this cluster:", "讓 shell 連上這個叢集："],
+  "challenge.goals": ["Goals", "目標"],
+  "challenge.progress": ["{met} of {count} met", "已達成 {met} / {count}"],
+  "challenge.met": ["Met", "已達成"],
+  "challenge.unmet": ["Not met", "未達成"],
+  "challenge.unknown": ["Unknown", "未知"],
+  "challenge.preparing": ["The challenge is being set up…", "正在準備挑戰…"],
+  "challenge.solved": ["Solved!", "挑戰成功！"],
+  "challenge.compare": [
+    "Read about the cause, and compare your repair:",
+    "看看原因的說明，並和你的修法比較：",
+  ],
+  "challenge.hints": ["Hints", "提示"],
+  "challenge.hint": ["Hint {number}", "提示 {number}"],
+  "challenge.reveal": ["Show hint {number} of {count}", "顯示提示 {number}（共 {count} 個）"],
+  "challenge.stuck": [
+    "That was the last hint. To see the solution:",
+    "提示已經用完。若要查看解答：",
+  ],
+  "challenge.readOnly": [
+    "This console is read-only. Ask for hints in the terminal.",
+    "這個主控台是唯讀的，請在終端機取得提示。",
+  ],
+  "challenge.symptoms": ["Symptoms", "症狀"],
+  "challenge.noMend": [
+    "Off in a challenge: the repair is your task.",
+    "挑戰期間停用：修復是你的任務。",
+  ],
+  "challenge.no-quorum": [
+    "etcd has no quorum, so nobody can write.",
+    "etcd 沒有 quorum，因此無法寫入。",
+  ],
+  "challenge.unreachable": [
+    "etcd can't be read, so this is the last known state.",
+    "無法讀取 etcd，這是最後已知的狀態。",
+  ],
+  "challenge.gone": [
+    "The challenge seems to have been stopped or reset. Run this, and open the console's new address:",
+    "挑戰似乎已停止或重設。請執行這個指令，再開啟主控台的新網址：",
+  ],
+});
