@@ -79,13 +79,32 @@ public final class PkiCheck {
     }
 
     Optional<String> pair(Profile profile, List<X509Certificate> trusted) {
-        return PkiException.messageOf(() -> requirePair(profile, trusted));
+        return PkiException.messageOf(() ->
+                requirePair(
+                        profile,
+                        pki.certificate(profile.name()),
+                        pki.key(profile.name()),
+                        trusted));
     }
 
     Optional<String> kubeconfig(Profile profile, List<X509Certificate> trusted) {
         return PkiDirectory.hasKubeconfig(profile)
-                ? PkiException.messageOf(() -> requireKubeconfig(profile, trusted))
+                ? PkiException.messageOf(
+                        () -> requireKubeconfig(profile, pki.kubeconfig(profile.name()), trusted))
                 : Optional.empty();
+    }
+
+    /** Whether a certificate and key at any paths would work for the profile. */
+    public boolean acceptsPair(
+            Profile profile, Path file, Path key, List<X509Certificate> trusted) {
+        return PkiException.messageOf(() -> requirePair(profile, file, key, trusted)).isEmpty();
+    }
+
+    /** Whether a kubeconfig at any path would work; true for a profile that has none. */
+    public boolean acceptsKubeconfig(Profile profile, Path file, List<X509Certificate> trusted) {
+        return !PkiDirectory.hasKubeconfig(profile)
+                || PkiException.messageOf(() -> requireKubeconfig(profile, file, trusted))
+                        .isEmpty();
     }
 
     /** Returns all certificates of the CA's file; the first one signs. */
@@ -103,9 +122,7 @@ public final class PkiCheck {
         return trusted;
     }
 
-    private void requirePair(Profile profile, List<X509Certificate> trusted) {
-        Path file = pki.certificate(profile.name());
-        Path key = pki.key(profile.name());
+    private void requirePair(Profile profile, Path file, Path key, List<X509Certificate> trusted) {
         if (PkiDirectory.signsTokens(profile)) {
             requireTokenKey(file, key);
             return;
@@ -175,8 +192,7 @@ public final class PkiCheck {
      * Checks a component's current context. In the administrator's file it checks our own entries
      * instead, because the user may have switched contexts.
      */
-    private void requireKubeconfig(Profile profile, List<X509Certificate> trusted) {
-        Path file = pki.kubeconfig(profile.name());
+    private void requireKubeconfig(Profile profile, Path file, List<X509Certificate> trusted) {
         Kubeconfig config = new Kubeconfig(file);
         KubeconfigEntries entries = config.entries();
         boolean admin = PkiDirectory.isAdministrator(profile);

@@ -1,7 +1,7 @@
 package io.jarnetes.console.lessons;
 
 /** Why a check doesn't hold yet, in both languages. */
-enum Reason {
+public enum Reason {
     SNAPSHOT(
             "This console shows a snapshot file; a check needs a running cluster.",
             "這個主控台顯示的是快照檔；檢查需要執行中的 cluster。"),
@@ -43,7 +43,7 @@ enum Reason {
         this.chinese = chinese;
     }
 
-    String in(Language language, Object... details) {
+    public String in(Language language, Object... details) {
         return (language == Language.CHINESE ? chinese : english).formatted(details);
     }
 }

@@ -33,6 +33,18 @@ public final class LeaderLease {
     }
 
     /**
+     * Whether this holder, which has our clock, has renewed the Lease lately and since its start.
+     */
+    public static boolean isRenewedSince(Lease lease, String identity, Instant started) {
+        Instant now = Instant.now();
+        Instant lately = now.minusSeconds(lease.durationSeconds());
+        // The start is in the future if the clock was put back.
+        Instant from = started.isAfter(lately) && started.isBefore(now) ? started : lately;
+        return new LeaderLease(identity)
+                .renewed(lease, from, now.plusSeconds(lease.durationSeconds()));
+    }
+
+    /**
      * Whether our component has renewed the Lease between these times, or since the first call. The
      * second test also works if the clocks differ, or one was put back.
      */

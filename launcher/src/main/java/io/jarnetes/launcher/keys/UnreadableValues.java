@@ -97,7 +97,9 @@ public final class UnreadableValues implements AutoCloseable {
                             Map.of("key", base64(from), "range_end", end, "limit", PAGE_VALUES));
             for (JsonNode pair : page.path("kvs")) {
                 String key = new String(bytes(pair, "key"), StandardCharsets.ISO_8859_1);
-                transformer(key).flatMap(by -> ifUnreadable(key, pair, by)).ifPresent(found::add);
+                transformer(encryption, root, key)
+                        .flatMap(by -> ifUnreadable(key, pair, by))
+                        .ifPresent(found::add);
                 from = key + "\0";
             }
         } while (page.path("more").asBoolean(false));
@@ -105,8 +107,12 @@ public final class UnreadableValues implements AutoCloseable {
     }
 
     /** The transformer for an etcd key; empty if the key belongs to no resource. */
-    private Optional<Transformer> transformer(String key) {
-        if (key.startsWith(secrets)) {
+    public static Optional<Transformer> transformer(
+            Encryption encryption, String root, String key) {
+        if (!key.startsWith(root)) {
+            return Optional.empty();
+        }
+        if (key.startsWith(root + "secrets/")) {
             return Optional.of(encryption.transformer("", "secrets"));
         }
         for (ResourceDefinition each : ResourceTable.known().all()) {

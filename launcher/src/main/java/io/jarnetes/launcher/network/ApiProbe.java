@@ -116,6 +116,11 @@ public final class ApiProbe implements AutoCloseable {
         return new ApiProbe(KubeConfig.load(kubeconfig), limit);
     }
 
+    /** For other requests, on the same connection and with the same time limit. */
+    public ApiClient client() {
+        return client;
+    }
+
     /** The body of a successful GET; empty if it fails. */
     public Optional<String> get(String path) {
         Answer answer = ask(path);

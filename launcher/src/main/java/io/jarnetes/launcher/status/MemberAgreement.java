@@ -22,12 +22,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Checks that running members, each of which may be healthy by itself, are one cluster. */
-final class MemberAgreement {
+public final class MemberAgreement {
 
     private MemberAgreement() {}
 
     /** Why the members aren't one cluster; empty if they are. Ignores members that don't answer. */
-    static Optional<String> conflict(List<MemberAnswers> members) {
+    public static Optional<String> conflict(List<MemberAnswers> members) {
         List<MemberAnswers> answering = new ArrayList<>();
         Set<String> clusters = new HashSet<>();
         Set<String> ids = new HashSet<>();

@@ -7,9 +7,11 @@ import io.jarnetes.base.ServerTime;
 import io.jarnetes.controllermanager.KubeControllerManager;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.challenge.goals.Launch;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.Component;
 import io.jarnetes.launcher.cluster.EtcdMembers;
+import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.members.MemberStarts;
 import io.jarnetes.launcher.staticpods.StaticPods;
 import io.jarnetes.launcher.workers.DockerWorkers;
@@ -77,6 +79,9 @@ final class ProgramStarter {
     private Component begin(CommandLines.Line line, UnaryOperator<Program> wrap) {
         if (line.program().equals("kube-apiserver")) {
             parts.credentials().keepEncryptionKeys(parts.progress()::notice);
+        }
+        if (ChallengeFiles.isChallenge(parts.options().dataDir())) {
+            Launch.record(parts.options().dataDir(), line);
         }
         Program started = newProgram(line);
         running.add(started);

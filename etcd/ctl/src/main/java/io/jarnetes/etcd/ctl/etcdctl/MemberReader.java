@@ -22,12 +22,15 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /**
  * Asks one member what it knows itself, which needs no quorum, for programs other than etcdctl. All
  * methods throw {@link ClientException} with the member's error.
  */
 public final class MemberReader implements AutoCloseable {
+    private static final int PAGE_KEYS = 64;
+
     private final Client client;
     private final Duration timeout;
 
@@ -105,6 +108,27 @@ public final class MemberReader implements AutoCloseable {
                                 .setRangeEnd(keys.endBytes())
                                 .setCountOnly(true))
                 .getCount();
+    }
+
+    /** Passes on each key with this prefix and its value, and returns their number. */
+    public long forEach(String prefix, BiConsumer<String, byte[]> each) {
+        KeyRange keys = KeyRange.prefix(Bytes.of(prefix));
+        RangeRequest.Builder request =
+                RangeRequest.newBuilder()
+                        .setKey(keys.keyBytes())
+                        .setRangeEnd(keys.endBytes())
+                        .setLimit(PAGE_KEYS);
+        long count = 0;
+        RangeResponse page;
+        do {
+            page = range(request);
+            for (var stored : page.getKvsList()) {
+                each.accept(stored.getKey().toStringUtf8(), stored.getValue().toByteArray());
+                request.setKey(stored.getKey().concat(ByteString.copyFrom(new byte[1])));
+                count++;
+            }
+        } while (page.getMore());
+        return count;
     }
 
     private RangeResponse range(RangeRequest.Builder request) {

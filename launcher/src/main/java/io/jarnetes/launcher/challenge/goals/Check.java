@@ -1,0 +1,21 @@
+package io.jarnetes.launcher.challenge.goals;
+
+import java.util.List;
+import java.util.function.Consumer;
+
+/** One check of {@code challenge.yaml}; see {@link Checks}. */
+public final class Check {
+
+    final Rule rule;
+    private final List<Consumer<Baseline>> preparations;
+
+    Check(Rule rule, List<Consumer<Baseline>> preparations) {
+        this.rule = rule;
+        this.preparations = List.copyOf(preparations);
+    }
+
+    /** Records what the check compares with, and reports mistakes that depend on the set-up. */
+    void prepare(Baseline baseline) {
+        preparations.forEach(each -> each.accept(baseline));
+    }
+}

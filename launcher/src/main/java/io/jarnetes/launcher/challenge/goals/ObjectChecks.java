@@ -1,0 +1,164 @@
+package io.jarnetes.launcher.challenge.goals;
+
+import io.jarnetes.apiserver.server.regexp.GoRegexp;
+import io.jarnetes.apiserver.server.regexp.RegexpException;
+import io.jarnetes.kubeclient.Resource;
+import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.syntax.LabelSelectorParser;
+import io.jarnetes.kubemodel.syntax.SelectorException;
+import io.jarnetes.launcher.challenge.format.Entry;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The checks of objects' presence and content. */
+record ObjectChecks(Checks checks) {
+
+    Rule exists(Entry entry) {
+        ObjectRef object = checks.object(entry.keys("object", "namespace"));
+        return cluster -> {
+            Optional<KubeObject> found = cluster.find(object);
+            Symptom.MISSING.unless(found.isPresent(), object);
+            Symptom.TERMINATING.unless(!found.orElseThrow().deleting(), object);
+        };
+    }
+
+    Rule absent(Entry entry) {
+        ObjectRef object = checks.object(entry.keys("object", "namespace"));
+        return cluster -> Symptom.EXISTS.unless(cluster.find(object).isEmpty(), object);
+    }
+
+    Rule kept(Entry entry) {
+        Rule exists = exists(entry);
+        ObjectRef object = ObjectRef.parse(entry);
+        String subject = subject(object, "uid");
+        checks.afterSetup(
+                baseline -> baseline.record(subject, baseline.original(object, entry).uid()));
+        return cluster -> {
+            exists.require(cluster);
+            Symptom.REPLACED.unless(
+                    cluster.baseline.matches(subject, cluster.object(object).uid()), object);
+        };
+    }
+
+    private static String subject(ObjectRef object, String part) {
+        return object.namespace() + " " + object + " " + part;
+    }
+
+    Rule unchanged(Entry entry) {
+        ObjectRef object = checks.object(entry.keys("object", "namespace", "paths"));
+        List<Rule> paths =
+                Checks.nonEmpty(entry.get("paths")).stream()
+                        .map(path -> unchanged(object, path))
+                        .toList();
+        return cluster -> cluster.requireAll(paths);
+    }
+
+    private Rule unchanged(ObjectRef object, Entry entry) {
+        FieldPath path = FieldPath.parse(entry);
+        String subject = subject(object, entry.text());
+        checks.afterSetup(baseline -> {
+            List<String> values = path.values(baseline.original(object, entry)).orElse(List.of());
+            if (values.isEmpty()) {
+                throw entry.mistake("this path selects nothing in " + object);
+            }
+            baseline.record(subject, String.join("\0", values));
+        });
+        return cluster -> {
+            KubeObject found = cluster.object(object);
+            if (found.deleting()) {
+                throw Symptom.TERMINATING.unknown(object);
+            }
+            List<String> values = path.values(found).orElse(List.of());
+            Symptom.CHANGED.unless(
+                    !values.isEmpty()
+                            && cluster.baseline.matches(subject, String.join("\0", values)),
+                    object);
+        };
+    }
+
+    Rule field(Entry entry) {
+        entry.keys("object", "namespace", "path", "equals", "matches", "at-least", "at-most");
+        ObjectRef object = checks.object(entry);
+        FieldPath path = FieldPath.parse(entry.get("path"));
+        Predicate<List<String>> wanted = comparison(entry);
+        return cluster -> {
+            List<String> values =
+                    path.values(cluster.object(object))
+                            .orElseThrow(() -> Symptom.DIFFERENT.unknown(object));
+            try {
+                Symptom.DIFFERENT.unless(wanted.test(values), object);
+            } catch (RegexpException tooSlow) {
+                throw Symptom.DIFFERENT.unknown(object);
+            }
+        };
+    }
+
+    private static Predicate<List<String>> comparison(Entry entry) {
+        boolean numeric = entry.has("at-least") || entry.has("at-most");
+        if (Stream.of("equals", "matches").filter(entry::has).count() != (numeric ? 0 : 1)) {
+            throw entry.mistake(
+                    "field needs either equals, or matches, or one or both of at-least and at-most");
+        }
+        if (numeric) {
+            Bounds bounds = Bounds.parse(entry);
+            return values ->
+                    !values.isEmpty()
+                            && values.stream()
+                                    .allMatch(value ->
+                                            Bounds.quantity(value)
+                                                    .filter(bounds::contains)
+                                                    .isPresent());
+        }
+        Predicate<String> wanted =
+                entry.has("equals")
+                        ? entry.get("equals").text()::equals
+                        : regexp(entry.get("matches"))::occursIn;
+        return values -> wanted.test(String.join(" ", values));
+    }
+
+    private static GoRegexp regexp(Entry entry) {
+        try {
+            return GoRegexp.compile(entry.text());
+        } catch (RegexpException e) {
+            throw entry.mistake(String.valueOf(e.getMessage()));
+        }
+    }
+
+    Rule count(Entry entry) {
+        entry.keys("resource", "namespace", "labels", "fields", "equals", "at-least", "at-most");
+        String kind = entry.get("resource").matching(Kinds.NAME, "a resource type, such as pods");
+        checks.requireKind(entry, kind);
+        String namespace = ObjectRef.namespace(entry, "");
+        String query = selectors(entry);
+        Bounds bounds = Bounds.parse(entry);
+        return cluster -> {
+            int found =
+                    cluster.wasUninstalled(kind)
+                            ? 0
+                            : cluster.list(cluster.resource(kind), namespace, query).size();
+            Symptom.COUNT.unless(bounds.contains(found), kind, found);
+        };
+    }
+
+    private static String selectors(Entry entry) {
+        String labels = entry.text("labels", "");
+        try {
+            var _ = LabelSelectorParser.parse(labels);
+        } catch (SelectorException e) {
+            throw entry.get("labels").mistake("this selector is invalid: " + e.getMessage());
+        }
+        String fields =
+                entry.find("fields")
+                        .map(each ->
+                                each.matching(
+                                        "[\\w.]+!?=.*",
+                                        "a field selector, such as status.phase=Running"))
+                        .orElse("");
+        return "?labelSelector="
+                + Resource.escape(labels)
+                + "&fieldSelector="
+                + Resource.escape(fields);
+    }
+}

@@ -1,0 +1,122 @@
+package io.jarnetes.launcher.challenge.goals;
+
+import io.jarnetes.kubemodel.objects.Lease;
+import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.challenge.format.Entry;
+import io.jarnetes.launcher.cluster.LeaderLease;
+import io.jarnetes.launcher.directory.MemberData;
+import io.jarnetes.launcher.manifests.Manifest;
+import io.jarnetes.launcher.network.Answer;
+import io.jarnetes.launcher.network.ApiProbe;
+import java.time.Instant;
+import java.util.Optional;
+
+/** The check {@code running}: a component does its work, and would still do so after a restart. */
+record RunningCheck(String name) implements Rule {
+
+    static Rule parse(Entry entry) {
+        return new RunningCheck(
+                entry.matching(
+                        "kube-(apiserver|controller-manager|scheduler)|(etcd|node)-\\d{1,3}",
+                        "kube-apiserver, kube-controller-manager, kube-scheduler, etcd-N or node-N"));
+    }
+
+    @Override
+    public void require(Inspection cluster) {
+        Optional<Unmet> failure =
+                cluster.once("running " + name, () -> cluster.failure(this::judge));
+        if (failure.isPresent()) {
+            throw failure.get();
+        }
+    }
+
+    private void judge(Inspection cluster) {
+        Symptom.NOT_WORKING.unless(cluster.runs(name), name);
+        if (name.startsWith("node-")) {
+            if (!cluster.pki.nodes().contains(name)) {
+                throw Symptom.MISSING.unknown(name);
+            }
+            Symptom.NOT_WORKING.unless(ReadyCheck.nodeWorks(cluster, name), name);
+            return;
+        }
+        if (name.startsWith("etcd-")) {
+            member(cluster);
+        } else if (name.equals(Inspection.API_SERVER)) {
+            apiServer(cluster);
+        } else {
+            elected(cluster);
+        }
+        requireManifest(cluster, name);
+    }
+
+    static void requireManifest(Inspection cluster, String name) {
+        Symptom.OUTDATED.unless(
+                cluster.manifests
+                        .find(name)
+                        .filter(Manifest::isValid)
+                        .map(cluster.manifests::args)
+                        .filter(Launch.last(cluster.dir, name)::uses)
+                        .isPresent(),
+                name);
+    }
+
+    private void member(Inspection cluster) {
+        EtcdMember member =
+                EtcdMember.all(cluster).stream()
+                        .filter(each -> each.name().equals(name))
+                        .findFirst()
+                        .orElseThrow(() -> Symptom.NO_MEMBER.unknown(name));
+        member.requireCurrent();
+        Symptom.OUTDATED.unless(MemberData.exists(member.member().folder()), name);
+        Certificates.requirePairs(cluster, name);
+    }
+
+    private void apiServer(Inspection cluster) {
+        Answer ready = cluster.get(ApiProbe.READY);
+        if (ready.code() == 0) {
+            throw Symptom.NO_API.unknown();
+        }
+        Symptom.NOT_WORKING.unless(ready.ok(), name);
+        Certificates.requirePairs(cluster, name);
+        var _ = EncryptionChecks.fileInEffect(cluster);
+    }
+
+    private void elected(Inspection cluster) {
+        Launch launch = Launch.last(cluster.dir, name);
+        boolean elects = cluster.pki.options().components().holdsLease(name);
+        Symptom.NOT_WORKING.unless(
+                elects ? leads(cluster, launch.time()) : isHealthy(cluster), name);
+        cluster.manifests
+                .path(name, "kubeconfig")
+                .ifPresent(file -> {
+                    // A renewed Lease proves the credentials in use. Without one, only the file
+                    // can.
+                    boolean changed = launch.hasChanged(file);
+                    if (changed || !elects) {
+                        Certificates.requireKubeconfig(cluster, name, file);
+                    }
+                    Symptom.OUTDATED.unless(elects || !changed, name);
+                });
+    }
+
+    /** Every run has the same identity, so only a renewal after the start counts. */
+    private boolean leads(Inspection cluster, Instant started) {
+        return cluster.find(new ObjectRef("lease", name, "kube-system"))
+                .map(Lease::new)
+                .filter(lease ->
+                        LeaderLease.isRenewedSince(lease, cluster.remembered.identity(), started))
+                .isPresent();
+    }
+
+    private boolean isHealthy(Inspection cluster) {
+        var _ = cluster.uid();
+        UpOptions options = cluster.pki.options();
+        int port =
+                name.equals("kube-scheduler")
+                        ? options.schedulerPort()
+                        : options.controllerManagerPort();
+        try (ApiProbe component = ApiProbe.selfSigned("https://127.0.0.1:" + port, cluster.limit)) {
+            return component.ask("/healthz").ok();
+        }
+    }
+}
