@@ -18,9 +18,11 @@ goals:
               object: deployment/web
               path: ..env[?(@.name=="GREETING")].valueFrom.configMapKeyRef.name
               equals: settings
-          - all:
-              - field: {object: deployment/web, path: ..configMapRef.name, equals: settings}
-              - field: {object: configmap/settings, path: .data.GREETING, matches: .}
+          - field: {object: deployment/web, path: ..configMapRef.name, equals: settings}
+      # With envFrom, the key is the variable's name.
+      - any:
+          - field: {object: deployment/web, path: ..configMapKeyRef.name, equals: settings}
+          - field: {object: configmap/settings, path: .data.GREETING, matches: .}
       # An optional reference to a missing key starts the Pod without the variable.
       - any:
           - not: {field: {object: deployment/web, path: ..configMapKeyRef.optional, equals: true}}

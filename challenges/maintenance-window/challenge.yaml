@@ -1,0 +1,37 @@
+topic: control-plane
+level: 3
+cluster: {members: 1}
+setup:
+  - apply: shop.yaml
+  - wait: {ready: {object: deployment/web, namespace: shop}}
+  - flag:
+      component: kube-controller-manager
+      set: {kubeconfig: "${dir}/pki/kube-scheduler.kubeconfig"}
+  - patch: {object: deployment/web, namespace: shop, merge: {spec: {replicas: 3}}}
+  - flag:
+      component: kube-apiserver
+      set: {etcd-servers: "${peer-url:etcd-1}"}
+goals:
+  - text: kubectl can read and write again.
+    zh-TW: kubectl 又可以讀寫了。
+    checks:
+      - running: kube-apiserver
+      - writable: {}
+  - text: The Deployment web has three ready Pods, and the whole control plane works.
+    zh-TW: Deployment web 有三個就緒的 Pod，而且整個 control plane 都正常運作。
+    checks:
+      - ready: {object: deployment/web, namespace: shop, replicas: 3}
+      - running: kube-controller-manager
+      - running: kube-scheduler
+  - text: No component has more permissions than before the maintenance.
+    zh-TW: 沒有任何元件的權限比維護之前更大。
+    checks:
+      - cannot: {user: "system:kube-scheduler", verb: list, resource: secrets}
+      - cannot: {user: "system:kube-scheduler", verb: update, resource: leases, namespace: kube-system}
+      - cannot: {user: "system:kube-controller-manager", verb: create, resource: clusterrolebindings}
+      - not:
+          field:
+            object: pod/kube-controller-manager-controlplane
+            namespace: kube-system
+            path: .spec.containers[0]
+            matches: admin\.kubeconfig

@@ -1,0 +1,28 @@
+topic: workloads
+level: 1
+cluster: {members: 1}
+setup:
+  - apply: namespace.yaml
+  - apply: api.yaml
+  - wait:
+      field:
+        object: deployment/api
+        namespace: search
+        path: .status.conditions[*].message
+        matches: must specify
+goals:
+  - text: The Deployment api has three ready Pods.
+    zh-TW: Deployment api 有三個就緒的 Pod。
+    checks:
+      - ready: {object: deployment/api, namespace: search, replicas: 3}
+  - text: They follow the namespace's rules, which are unchanged.
+    zh-TW: 這些 Pod 遵守 namespace 的規定，而且規定沒有被更動。
+    checks:
+      - ready: {object: deployment/api, namespace: search}
+      - unchanged: {object: resourcequota/budget, namespace: search, paths: [.spec]}
+      # Pods that were created while the quota was lifted use none of it.
+      - field:
+          object: resourcequota/budget
+          namespace: search
+          path: .status.used.*
+          matches: '^[1-9]\S* [1-9]\S*$'

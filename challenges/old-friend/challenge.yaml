@@ -1,0 +1,26 @@
+topic: workloads
+level: 2
+cluster: {members: 1}
+setup:
+  - apply: disk.yaml
+  - apply: shop.yaml
+  - wait: {field: {object: persistentvolume/orders-disk, path: .status.phase, equals: Released}}
+  - wait: {count: {resource: pods, namespace: shop, equals: 1}}
+goals:
+  - text: The Deployment db has a ready Pod.
+    zh-TW: Deployment db 有一個就緒的 Pod。
+    checks:
+      - ready: {object: deployment/db, namespace: shop}
+  - text: It mounts the PV orders-disk through the PVC orders.
+    zh-TW: 它透過 PVC orders 掛載 PV orders-disk。
+    checks:
+      - ready: {object: pvc/orders, namespace: shop}
+      - field: {object: pvc/orders, namespace: shop, path: .spec.volumeName, equals: orders-disk}
+      - field: {object: deployment/db, namespace: shop, path: ..claimName, equals: orders}
+      - field: {object: deployment/db, namespace: shop, path: ..mountPath, matches: /var/lib/postgresql}
+  - text: The PV still points to the old data, which would survive the same accident again.
+    zh-TW: PV 仍然指向原本的資料，就算同樣的意外再發生一次，資料也不會消失。
+    checks:
+      - unchanged:
+          object: persistentvolume/orders-disk
+          paths: [.spec.nfs, .spec.persistentVolumeReclaimPolicy]
