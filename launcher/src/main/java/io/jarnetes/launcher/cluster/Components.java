@@ -232,6 +232,12 @@ public final class Components implements AutoCloseable {
         }
     }
 
+    synchronized void stopSilently(List<String> names) {
+        if (!names.isEmpty()) {
+            stop(all, names::contains);
+        }
+    }
+
     private Supervised find(String name) {
         if (closed) {
             throw new UserException("the control plane has stopped");

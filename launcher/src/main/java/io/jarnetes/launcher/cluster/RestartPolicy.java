@@ -2,6 +2,7 @@ package io.jarnetes.launcher.cluster;
 
 import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.directory.ExtraArgs;
 import io.jarnetes.launcher.directory.MemberSlot;
 import java.util.List;
@@ -47,7 +48,9 @@ public final class RestartPolicy {
      */
     public static boolean blamesFlags(UpOptions options, String component, String reason) {
         String program = MemberSlot.isName(component) ? "etcd" : component;
-        if (options.components().args(program).isEmpty()) {
+        // A challenge's flags aren't the user's, and a wrong one may be the task.
+        if (options.components().args(program).isEmpty()
+                || ChallengeFiles.isChallenge(options.dataDir())) {
             return false;
         }
         boolean damage =

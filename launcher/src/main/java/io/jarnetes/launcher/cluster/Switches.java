@@ -3,6 +3,7 @@ package io.jarnetes.launcher.cluster;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.launcher.directory.MemberSlot;
+import io.jarnetes.launcher.directory.StoppedFile;
 import io.jarnetes.launcher.text.UserException;
 import java.util.List;
 import java.util.Optional;
@@ -37,20 +38,45 @@ public final class Switches {
     private final CommandLines lines;
     private final Consumer<String> notices;
     private final Set<String> stoppedNodes = new ConcurrentSkipListSet<>();
+    private final StoppedFile kept;
     private volatile @Nullable NewMembers newMembers;
 
     public Switches(Components components, CommandLines lines, Consumer<String> notices) {
         this.components = components;
         this.lines = lines;
         this.notices = notices;
+        this.kept = new StoppedFile(lines.pki().resolveSibling(""));
+        kept.names().stream().filter(lines.nodeNames()::contains).forEach(stoppedNodes::add);
     }
 
     public void admitWith(NewMembers members) {
         newMembers = members;
     }
 
-    /** The line for a component's next run. */
+    /** Stops a component or node of a challenge, also over restarts, until somebody starts it. */
+    public synchronized void keepStopped(String name) {
+        stop(name);
+        kept.add(name);
+        if (nodesAreStopped()) {
+            kept.add(NODES);
+        }
+    }
+
+    /**
+     * Ends the placeholders that a start has launched for what {@link #keepStopped} has stopped.
+     */
+    public void restoreStops() {
+        components.stopSilently(kept.names());
+    }
+
+    /** The line for a run that is about to begin, which ends the effect of {@link #keepStopped}. */
     public CommandLines.Line current(CommandLines.Line line) {
+        if (components.isOperating()) {
+            kept.remove(List.of(line.component()));
+            if (line.component().equals(NODES)) {
+                kept.remove(runningNodes());
+            }
+        }
         if (line.component().equals(NODES)) {
             return lines.nodes(runningNodes());
         }

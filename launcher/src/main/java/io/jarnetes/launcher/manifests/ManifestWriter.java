@@ -7,6 +7,7 @@ import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.text.Digests;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -81,6 +82,27 @@ public record ManifestWriter(Manifests manifests) {
     /** The manifest that {@link #update} would give. Nothing is written. */
     public Manifest preview(String component, String program, List<String> args) {
         return merged(usual(component, program, args));
+    }
+
+    /** Rewrites a manifest with other flags. They stay sorted, so the edit doesn't stand out. */
+    public Manifest changeFlags(String component, Map<String, String> set, List<String> remove) {
+        Manifest before =
+                manifests
+                        .find(component)
+                        .orElseThrow(() -> new UserException(manifests.whyUnusable(component)));
+        List<String> args = new ArrayList<>(manifests.args(before));
+        for (String name : remove) {
+            if (!args.removeIf(word -> Manifest.nameOf(word).equals(name))) {
+                throw new UserException(before.fileName() + " has no --" + name);
+            }
+        }
+        args.removeIf(word -> set.containsKey(Manifest.nameOf(word)));
+        set.forEach((name, value) -> args.add("--" + name + "=" + value));
+        ManifestEdit edit = new ManifestEdit(usual(component, before.program(), args));
+        edit.setOriginal(before.originalId());
+        Manifest edited = edit.result();
+        Manifests.write(edited.file(), edited.text());
+        return edited;
     }
 
     /** Says which flags of {@code up} the manifest overrides. */

@@ -14,7 +14,7 @@ import java.util.function.ToIntFunction;
 /**
  * Runs etcdctl or etcdutl in this process. Of their output, the user gets warnings and the error.
  */
-final class Subprogram {
+public final class Subprogram {
 
     private static final String ERROR = "Error: ";
 
@@ -23,7 +23,8 @@ final class Subprogram {
     /**
      * @throws UserException if it fails
      */
-    static void run(ToIntFunction<Invocation> program, Invocation caller, List<String> args) {
+    public static void run(
+            ToIntFunction<Invocation> program, Invocation caller, List<String> args) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
         Map<String, String> env = Map.of(UpVariables.DEFAULTS, "true");

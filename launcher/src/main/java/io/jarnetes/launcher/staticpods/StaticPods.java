@@ -15,6 +15,7 @@ import io.jarnetes.launcher.cluster.Components;
 import io.jarnetes.launcher.cluster.HealthCheck;
 import io.jarnetes.launcher.cluster.LeaderLease;
 import io.jarnetes.launcher.cluster.Survey;
+import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.MemberSlot;
 import io.jarnetes.launcher.directory.Remembered;
@@ -93,6 +94,7 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
     private List<String> warnings = List.of();
     private long probedNanos;
     private boolean hasUnconfirmedEdits;
+    private boolean followsEdits = true;
     private volatile List<StaticPod> settled = List.of();
 
     public StaticPods(
@@ -156,7 +158,8 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
             throw e;
         }
         applied.put(name, manifest.pod());
-        if (!active.containsKey(name)) {
+        // In a challenge, the overridden flag may be the fault to find.
+        if (!active.containsKey(name) && !ChallengeFiles.isChallenge(manifests.dir())) {
             writer.describeOverrides(manifest).ifPresent(notices);
         }
         return activate(manifest);
@@ -195,6 +198,11 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
         repeat("probes", PROBE_PERIOD, this::probe);
     }
 
+    /** While this is off, an edit restarts nothing, and no manifest is saved as healthy. */
+    public synchronized void followEdits(boolean on) {
+        followsEdits = on;
+    }
+
     private void repeat(String name, Duration period, Runnable work) {
         Thread.ofPlatform()
                 .name(name)
@@ -220,7 +228,10 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
         List<Manifest> before = files;
         files = manifests.files();
         // Wait until two polls agree: an editor may empty or rename a file while saving it.
-        if (!files.equals(before) || signal.isStopped() || retireRemovedMembers()) {
+        if (!followsEdits
+                || !files.equals(before)
+                || signal.isStopped()
+                || retireRemovedMembers()) {
             return Map.of();
         }
         Map<String, Manifest> chosen = Manifests.chosen(files);
@@ -336,7 +347,9 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
     private synchronized void probed(Active each, ComponentHealth row, boolean works) {
         if (works && !signal.isStopped()) {
             data.healthy(row.name());
-            manifests.keep(each.manifest());
+            if (followsEdits) {
+                manifests.keep(each.manifest());
+            }
         }
         Objects.requireNonNull(each.run()).probed(row.healthy());
     }

@@ -2,6 +2,7 @@ package io.jarnetes.launcher.status;
 
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.launcher.cluster.Survey;
+import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.network.Answer;
 import io.jarnetes.net.dial.SocketDialer;
 import java.io.IOException;
@@ -80,7 +81,10 @@ record Webhook(String kind, String owner, JsonNode tree) {
     /** Tests only loopback URLs. Other hosts may look different from the API server's network. */
     private static Optional<String> checkUrl(Survey survey, String url) {
         Matcher parts = ON_LOOPBACK.matcher(url);
-        if (survey.elsewhere() || !parts.matches()) {
+        // A challenge's author mustn't be able to make us connect to a port.
+        if (survey.elsewhere()
+                || !parts.matches()
+                || ChallengeFiles.isChallenge(survey.options().dataDir())) {
             return Optional.empty();
         }
         try {

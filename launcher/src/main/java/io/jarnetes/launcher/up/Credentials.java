@@ -3,6 +3,7 @@ package io.jarnetes.launcher.up;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.cluster.CommandLines;
+import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.directory.LabContainer;
 import io.jarnetes.launcher.keys.ClusterPki;
 import io.jarnetes.launcher.keys.EncryptionFiles;
@@ -106,6 +107,14 @@ public final class Credentials {
                         this::addNames,
                         () -> writeRemoteKubeconfig(notice),
                         () -> cluster.writeWorkerFiles(notice));
+        if (ChallengeFiles.isChallenge(options.dataDir())) {
+            // A missing or expired file may be the student's task, so only follow the addresses.
+            steps =
+                    List.of(
+                            () -> pointKubeconfigs(profiles, _ -> {}),
+                            this::addNamesUnlessDamaged,
+                            () -> writeRemoteKubeconfig(notice));
+        }
         for (Runnable step : steps) {
             try {
                 step.run();
@@ -134,6 +143,12 @@ public final class Credentials {
                         pki.kubeconfig(name) + " named another server: changed it to " + server);
             }
         });
+    }
+
+    private void addNamesUnlessDamaged() {
+        if (!hosts.isEmpty() && !hasFaults()) {
+            addNames();
+        }
     }
 
     private void addNames() {

@@ -2,6 +2,7 @@ package io.jarnetes.launcher.up;
 
 import io.jarnetes.apiserver.server.KubeApiserver;
 import io.jarnetes.apiserver.server.overrides.Overrides;
+import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.controllermanager.KubeControllerManager;
@@ -12,6 +13,7 @@ import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.Component;
 import io.jarnetes.launcher.cluster.EtcdMembers;
 import io.jarnetes.launcher.directory.ChallengeFiles;
+import io.jarnetes.launcher.directory.StoppedFile;
 import io.jarnetes.launcher.members.MemberStarts;
 import io.jarnetes.launcher.staticpods.StaticPods;
 import io.jarnetes.launcher.workers.DockerWorkers;
@@ -52,6 +54,9 @@ final class ProgramStarter {
 
     ProgramStarter(Parts parts) {
         this.parts = parts;
+        if (ChallengeFiles.isChallenge(parts.options().dataDir())) {
+            overrides.confine();
+        }
     }
 
     /** Sets the programs that need nothing from the cluster, by name. */
@@ -96,7 +101,24 @@ final class ProgramStarter {
         return component;
     }
 
+    /**
+     * Runs instead of a component that stays stopped, so that it gets its manifest and mirror Pod.
+     */
+    private record Placeholder(String name) implements Program {
+        @Override
+        public int run(Invocation invocation) {
+            invocation.stop().join();
+            return 0;
+        }
+    }
+
     private Program newProgram(CommandLines.Line line) {
+        if (new StoppedFile(parts.options().dataDir()).names().contains(line.component())) {
+            if (line.program().equals("etcd")) {
+                parts.members().register(line.component());
+            }
+            return new Placeholder(line.program());
+        }
         return switch (line.program()) {
             case "etcd" -> parts.starts().program(line.component());
             case "kube-apiserver" -> new KubeApiserver(parts.members().tap(), overrides);

@@ -156,6 +156,11 @@ public final class Entry {
         return filled(scalar.text(), more);
     }
 
+    /** The text of the file that this entry names, with its placeholders filled in. */
+    public String fileText() {
+        return filled(folder.text(folder.file(this)), Map.of());
+    }
+
     public String oneOf(Collection<String> valid) {
         if (!valid.contains(text())) {
             throw mustBe("one of " + sorted(valid));

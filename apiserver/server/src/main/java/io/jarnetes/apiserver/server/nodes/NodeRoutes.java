@@ -69,7 +69,30 @@ public record NodeRoutes(
         ObjectNode node = listers.existing("nodes", "", name);
         int port =
                 (int) Trees.number(node, 0, "status", "daemonEndpoints", "kubeletEndpoint", "Port");
-        return new Kubelet(host(node), port > 0 ? port : config.port());
+        Kubelet kubelet = new Kubelet(host(node), port > 0 ? port : config.port());
+        if (overrides.isConfined() && !(isSimulated(name) && kubelet.host().equals("127.0.0.1"))) {
+            throw ApiException.serviceUnavailable(notPermitted(kubelet.host(), kubelet.port()));
+        }
+        return kubelet;
+    }
+
+    /** The route to a host that an object names. A confined server doesn't even look it up. */
+    public RemoteServer.Route toHost(String host, int port) {
+        return () -> {
+            requireUnconfined(host, port);
+            return RemoteServer.to(host, port).find();
+        };
+    }
+
+    private void requireUnconfined(String host, int port) throws IOException {
+        if (overrides.isConfined()) {
+            throw new IOException(notPermitted(host, port));
+        }
+    }
+
+    /** Go's error when a local firewall forbids a connection. */
+    private static String notPermitted(String host, int port) {
+        return "dial tcp " + Urls.hostPort(host, port) + ": connect: operation not permitted";
     }
 
     private String host(JsonNode node) {
@@ -127,6 +150,7 @@ public record NodeRoutes(
      * @param nodeName empty if it isn't known
      */
     public RemoteServer.Way toPod(String nodeName, InetSocketAddress pod) throws IOException {
+        requireUnconfined(pod.getHostString(), pod.getPort());
         ObjectNode node = listers.get("", "nodes", "", nodeName).orElse(null);
         String port = Trees.text(node, "metadata", "labels", GATEWAY_LABEL);
         if (node == null || !Urls.isPort(port) || hasAddress(node, pod.getAddress())) {

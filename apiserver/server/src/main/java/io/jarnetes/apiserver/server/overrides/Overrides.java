@@ -6,9 +6,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tokens and webhook addresses that a test has set. They aren't in etcd, so a reset leaves them
- * alone, and {@code up} passes the same instance to each run of its API server. No request can
- * change them.
+ * The tokens and webhook addresses that a test has set, and a challenge's ban on calls. They aren't
+ * in etcd, so a reset leaves them alone, and {@code up} passes the same instance to each run of its
+ * API server. No request can change them.
  */
 public final class Overrides {
 
@@ -32,6 +32,16 @@ public final class Overrides {
     private final Map<String, Name> accounts = new ConcurrentHashMap<>();
     private final Map<Name, Redirect> redirects = new ConcurrentHashMap<>();
     private volatile boolean restarted;
+    private volatile boolean confined;
+
+    /** Keeps the server from calling addresses in objects, which a stranger may have written. */
+    public void confine() {
+        confined = true;
+    }
+
+    public boolean isConfined() {
+        return confined;
+    }
 
     /** Notes that a test restarts the API server, while clients keep sending requests. */
     public void noteRestart() {

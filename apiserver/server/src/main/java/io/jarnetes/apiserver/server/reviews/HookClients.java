@@ -120,7 +120,7 @@ public final class HookClients implements AutoCloseable {
                 Urls.host(url),
                 Urls.portOrDefault(url),
                 url.getRawPath(),
-                RemoteServer.to(url),
+                routes.nodes().toHost(Urls.host(url), Urls.portOrDefault(url)),
                 null);
     }
 

@@ -44,7 +44,7 @@ record ServiceRoute(
                         .orElseThrow(() ->
                                 new IOException("service " + GoQuote.of(name) + " not found"));
         if (Trees.text(service, "spec", "type").equals("ExternalName")) {
-            return RemoteServer.to(Trees.text(service, "spec", "externalName"), port).way();
+            return nodes.toHost(Trees.text(service, "spec", "externalName"), port).way();
         }
         String portName = portName(service);
         List<Endpoint> ready = new ArrayList<>();

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.apiserver.server.admission.FakeListers;
+import io.jarnetes.apiserver.server.nodes.NodeRoutes;
 import io.jarnetes.apiserver.server.nodes.TestNodes;
 import java.io.IOException;
+import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,6 +44,34 @@ class ServiceRouteTest {
         slice(
                 "{'addresses':['192.0.2.1'],'conditions':{'ready':false}},{'addresses':['192.0.2.2']}");
         assertThat(route("hook", 443).find()).singleElement().hasToString("/192.0.2.2:8443");
+    }
+
+    @Test
+    void aConfinedServerHasNoRouteToAnAddressInAnObject() {
+        slice("{'addresses':['127.0.0.1']}");
+        listers.add(
+                "",
+                "services",
+                "{'metadata':{'name':'far','namespace':'ns'},'spec':{'type':'ExternalName','externalName':'127.0.0.1'}}");
+        for (ServiceRoute route : List.of(route("hook", 443), route("far", 8443))) {
+            route.nodes().overrides().confine();
+            assertThatThrownBy(route::find)
+                    .hasMessage("dial tcp 127.0.0.1:8443: connect: operation not permitted");
+        }
+    }
+
+    @Test
+    void aConfinedServerCallsOnlyItsSimulatedNodesOnLoopback() {
+        String node =
+                "{'metadata':{'name':'NAME'},'status':{'addresses':[{'type':'Hostname','address':'HOST'}]}}";
+        Map.of("own", "127.0.0.1", "moved", "127.0.0.2", "added", "127.0.0.1")
+                .forEach((name, host) ->
+                        listers.add("", "nodes", node.replace("NAME", name).replace("HOST", host)));
+        NodeRoutes nodes = TestNodes.routes(listers, "own", "moved");
+        nodes.overrides().confine();
+        assertThat(nodes.kubelet("own").host()).isEqualTo("127.0.0.1");
+        assertThatThrownBy(() -> nodes.kubelet("moved")).hasMessageContaining("not permitted");
+        assertThatThrownBy(() -> nodes.kubelet("added")).hasMessageContaining("not permitted");
     }
 
     @Test

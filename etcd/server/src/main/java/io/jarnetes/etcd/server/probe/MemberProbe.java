@@ -23,6 +23,7 @@ public final class MemberProbe {
     private volatile long id;
     private volatile @Nullable RaftView view;
     private volatile @Nullable ObjLongConsumer<RaftCluster> membersListener;
+    private volatile boolean skipsReconfigCheck;
     private boolean cut;
     private Duration delay = Duration.ZERO;
 
@@ -116,7 +117,16 @@ public final class MemberProbe {
         membersListener = listener;
     }
 
+    /** While this is on, the member acts as with {@code --strict-reconfig-check=false}. */
+    public void skipReconfigCheck(boolean skip) {
+        skipsReconfigCheck = skip;
+    }
+
     // The member's side
+
+    public boolean skipsReconfigCheck() {
+        return skipsReconfigCheck;
+    }
 
     public boolean followsMembers() {
         return membersListener != null;

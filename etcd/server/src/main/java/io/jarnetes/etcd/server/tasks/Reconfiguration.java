@@ -52,7 +52,8 @@ public final class Reconfiguration {
     }
 
     private boolean strict() {
-        return member.config().cluster().strictReconfigCheck();
+        return member.config().cluster().strictReconfigCheck()
+                && !member.runtime().probe().skipsReconfigCheck();
     }
 
     /** Adds a member; completes with it. */

@@ -1,0 +1,206 @@
+package io.jarnetes.launcher.challenge.setup;
+
+import io.jarnetes.base.Invocation;
+import io.jarnetes.base.Load;
+import io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram;
+import io.jarnetes.etcd.server.probe.MemberProbe;
+import io.jarnetes.kubemodel.Json;
+import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.challenge.format.Entry;
+import io.jarnetes.launcher.cluster.CommandLines;
+import io.jarnetes.launcher.directory.Ports;
+import io.jarnetes.launcher.network.Answer;
+import io.jarnetes.launcher.snapshot.Subprogram;
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.pki.PkiDirectory;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Parses the steps that call etcd. */
+final class EtcdSteps {
+    private static final int LARGEST_QUOTA_BYTES = 64 << 20;
+    private static final int VALUE_BYTES = 200_000;
+    private static final int MOST_KEYS = 1_000;
+
+    /** etcd notices its size a little late, and a step may have raised the quota. */
+    private static final int MOST_PUTS = 2 * LARGEST_QUOTA_BYTES / VALUE_BYTES;
+
+    private final ClusterSpec cluster;
+    private boolean authEnabled;
+
+    EtcdSteps(ClusterSpec cluster) {
+        this.cluster = cluster;
+    }
+
+    Map<String, Function<Entry, Step>> parsers() {
+        return Map.of(
+                "put", beforeAuth(EtcdSteps::put),
+                "fill", beforeAuth(this::fill),
+                "compact", beforeAuth(EtcdSteps::compact),
+                "snapshot", beforeAuth(EtcdSteps::snapshot),
+                "add-member", beforeAuth(EtcdSteps::addMember),
+                "enable-auth", beforeAuth(this::enableAuth));
+    }
+
+    private Function<Entry, Step> beforeAuth(Function<Entry, Step> parser) {
+        return entry -> {
+            if (authEnabled) {
+                throw entry.mistake(
+                        entry.key()
+                                + " can't follow enable-auth, which locks the set-up out of etcd");
+            }
+            return parser.apply(entry);
+        };
+    }
+
+    private static String nonEmpty(Entry entry) {
+        return entry.matching(".{1,1000}", "one line of 1 to 1000 characters");
+    }
+
+    private static ObjectNode putRequest(String key, String value) {
+        return Json.of("key", EtcdCalls.bytes(key), "value", EtcdCalls.bytes(value));
+    }
+
+    private static Step put(Entry entry) {
+        entry.keys("key", "value");
+        ObjectNode request = putRequest(nonEmpty(entry.get("key")), entry.get("value").text());
+        return run -> {
+            run.etcd().write("kv/put", request);
+            run.awaitInformers();
+        };
+    }
+
+    private Step fill(Entry entry) {
+        entry.keys("prefix", "keys");
+        String prefix = nonEmpty(entry.get("prefix"));
+        int keys = entry.find("keys").map(count -> count.integer(1, MOST_KEYS)).orElse(MOST_KEYS);
+        String quota =
+                cluster.flags()
+                        .getOrDefault("etcd", Map.of())
+                        .getOrDefault("quota-backend-bytes", "");
+        if (!quota.matches("[1-9]\\d{0,8}") || Integer.parseInt(quota) > LARGEST_QUOTA_BYTES) {
+            throw entry.mistake(
+                    "fill needs cluster.flags.etcd.quota-backend-bytes of at most "
+                            + LARGEST_QUOTA_BYTES);
+        }
+        return run -> fill(run, prefix, keys);
+    }
+
+    private static void fill(SetupRun run, String prefix, int keys) {
+        EtcdCalls etcd = run.etcd();
+        String value = "x".repeat(VALUE_BYTES);
+        for (int i = 0; i < MOST_PUTS; i++) {
+            run.waits().requireNotStopped();
+            Answer answer = etcd.tryWrite("kv/put", putRequest(prefix + (i % keys + 1), value));
+            if (answer.text().contains("database space exceeded")) {
+                run.waits()
+                        .until(
+                                Waits.LIMIT,
+                                () ->
+                                        etcd.tryWrite("maintenance/alarm", Trees.object())
+                                                        .json()
+                                                        .has("alarms")
+                                                ? Optional.empty()
+                                                : Optional.of("etcd has raised no alarm"));
+                return;
+            }
+            EtcdCalls.require(answer);
+        }
+        throw new UserException("etcd isn't full after " + MOST_PUTS + " writes; lower its quota");
+    }
+
+    private static Step compact(Entry entry) {
+        entry.keys();
+        return run -> {
+            // A cache that is behind the compaction would have to load everything again.
+            run.awaitInformers();
+            Answer now = run.etcd().read(run.etcd().leader());
+            EtcdCalls.require(now);
+            Answer answer =
+                    run.etcd()
+                            .tryWrite(
+                                    "kv/compaction",
+                                    Json.of(
+                                            "revision",
+                                            Trees.text(now.json(), "header", "revision"),
+                                            "physical",
+                                            true));
+            if (!answer.text().contains("has been compacted")) {
+                EtcdCalls.require(answer);
+            }
+        };
+    }
+
+    private static Step snapshot(Entry entry) {
+        String name = entry.matching(FileNames.FILES, "a file in files/, such as files/backup.db");
+        return run -> {
+            PkiDirectory pki = run.stage().pki();
+            List<String> args =
+                    List.of(
+                            "snapshot",
+                            "save",
+                            FileSteps.target(run, name).toString(),
+                            "--endpoints=" + run.etcd().leader().clientUrl(),
+                            "--dial-timeout=" + Load.stretch(Waits.LIMIT).toSeconds() + "s",
+                            "--cacert=" + pki.certificate("etcd/ca"),
+                            "--cert=" + pki.certificate("etcd/healthcheck-client"),
+                            "--key=" + pki.key("etcd/healthcheck-client"));
+            PrintStream silent =
+                    new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+            Subprogram.run(
+                    new EtcdctlProgram(InputStream.nullInputStream())::run,
+                    new Invocation(args, Map.of(), silent, silent, run.stage().stop()),
+                    args);
+        };
+    }
+
+    private static Step addMember(Entry entry) {
+        boolean learner = entry.keys("learner").find("learner").map(Entry::bool).orElse(false);
+        return run -> {
+            CommandLines lines = run.stage().lines();
+            String url =
+                    lines.peerUrl(
+                            Ports.firstFree(UpOptions.LOOPBACK, List.of(), lines.ports()::has));
+            List<MemberProbe> members =
+                    lines.members().stream()
+                            .flatMap(member -> run.stage().members().probe(member.name()).stream())
+                            .toList();
+            // etcd would refuse the change until its members have been connected for 5 s.
+            members.forEach(member -> member.skipReconfigCheck(true));
+            try {
+                run.etcd()
+                        .write(
+                                "cluster/member/add",
+                                Json.of("peerURLs", List.of(url), "isLearner", learner));
+            } finally {
+                members.forEach(member -> member.skipReconfigCheck(false));
+            }
+        };
+    }
+
+    private Step enableAuth(Entry entry) {
+        String password =
+                entry.keys("root-password")
+                        .get("root-password")
+                        .matching("[ -~]{1,72}", "1 to 72 ASCII characters");
+        authEnabled = true;
+        return run -> {
+            EtcdCalls etcd = run.etcd();
+            etcd.write("auth/user/add", Json.of("name", "root", "password", password));
+            etcd.write("auth/role/add", Json.of("name", "root"));
+            etcd.write("auth/user/grant", Json.of("user", "root", "role", "root"));
+            etcd.write("auth/enable", Trees.object());
+            run.waits()
+                    .ifPossible(() ->
+                            etcd.running().stream().noneMatch(member -> etcd.read(member).ok()));
+        };
+    }
+}

@@ -1,0 +1,53 @@
+package io.jarnetes.launcher.challenge.setup;
+
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.timeout.ProgressTimeout;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/** Polls for the effects of steps. The limits grow while the machine is overloaded. */
+record Waits(CompletableFuture<Void> stop) {
+    static final Duration LIMIT = Duration.ofSeconds(30);
+    static final Duration SHORT_LIMIT = Duration.ofSeconds(10);
+
+    private static final long POLL_NANOS = 25_000_000;
+
+    /** Waits until there is no obstacle, and fails with the last one if time runs out. */
+    void until(Duration limit, Supplier<Optional<String>> obstacle) {
+        ProgressTimeout timeout = new ProgressTimeout(limit);
+        for (Optional<String> why = obstacle.get(); why.isPresent(); why = obstacle.get()) {
+            if (!pause(timeout)) {
+                throw new UserException(
+                        "time ran out after %d s: %s"
+                                .formatted(timeout.waited().toSeconds(), why.get()));
+            }
+        }
+    }
+
+    /** Waits for an effect that earlier damage may prevent, so a time-out isn't an error. */
+    void ifPossible(BooleanSupplier done) {
+        ProgressTimeout timeout = new ProgressTimeout(SHORT_LIMIT);
+        while (!done.getAsBoolean()) {
+            if (!pause(timeout)) {
+                return;
+            }
+        }
+    }
+
+    /** Pauses between two tries; returns false if time has run out. */
+    boolean pause(ProgressTimeout timeout) {
+        requireNotStopped();
+        LockSupport.parkNanos(POLL_NANOS);
+        return !timeout.exhausted();
+    }
+
+    void requireNotStopped() {
+        if (stop.isDone()) {
+            throw new UserException("the cluster was stopped");
+        }
+    }
+}

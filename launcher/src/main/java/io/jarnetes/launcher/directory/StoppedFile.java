@@ -1,0 +1,45 @@
+package io.jarnetes.launcher.directory;
+
+import io.jarnetes.base.output.Sentence;
+import io.jarnetes.launcher.text.UserException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The components and nodes that a challenge has stopped, and that a start leaves stopped. */
+public record StoppedFile(Path dataDir) {
+    private Path file() {
+        return ChallengeFiles.folder(dataDir).resolve("stopped");
+    }
+
+    public List<String> names() {
+        try {
+            return Files.exists(file()) ? Files.readAllLines(file()) : List.of();
+        } catch (IOException e) {
+            throw new UserException(file() + " can't be read: " + Sentence.of(e), e);
+        }
+    }
+
+    public void add(String name) {
+        List<String> names = new ArrayList<>(names());
+        names.add(name);
+        write(names);
+    }
+
+    public void remove(List<String> started) {
+        List<String> names = new ArrayList<>(names());
+        if (names.removeAll(started)) {
+            write(names);
+        }
+    }
+
+    private void write(List<String> names) {
+        try {
+            PrivateFile.write(file(), String.join("\n", names));
+        } catch (IOException e) {
+            throw new UserException(file() + " can't be written: " + Sentence.of(e), e);
+        }
+    }
+}
