@@ -22,7 +22,13 @@ import org.jspecify.annotations.Nullable;
 public final class Components implements AutoCloseable {
 
     private static final String API_SERVER = "kube-apiserver";
-    private static final Duration STOP_LIMIT = Duration.ofSeconds(10);
+
+    /**
+     * Without etcd's quorum, the API server needs over 10 s: it first tries to leave its Service's
+     * endpoints, and then waits for requests that hang.
+     */
+    private static final Duration STOP_LIMIT = Duration.ofSeconds(20);
+
     private static final Duration LOOK = Duration.ofMillis(100);
 
     private final List<Supervised> all = new CopyOnWriteArrayList<>();
