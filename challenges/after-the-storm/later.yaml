@@ -1,0 +1,7 @@
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: order-2
+  namespace: shop
+data:
+  receipt: ${random:receipt2}

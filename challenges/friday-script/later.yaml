@@ -1,0 +1,7 @@
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: order-3
+  namespace: shop
+data:
+  receipt: ${random:receipt3}
