@@ -7,6 +7,7 @@ import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.up.EnvFile;
 import io.jarnetes.os.Platform;
 import io.jarnetes.os.UserShell;
 import java.io.IOException;
@@ -106,7 +107,7 @@ public final class EnvCommand extends OwnCommand {
         EXPORT.matcher(text)
                 .results()
                 .forEach(line -> variables.put(line.group(1), value(line.group(2), dir)));
-        return new ShellSyntax(shell).exports(variables);
+        return new ShellSyntax(shell).exports(variables) + EnvFile.challengeLines(dir, shell);
     }
 
     private static String value(String word, Path dir) {

@@ -31,7 +31,7 @@ public abstract class OwnCommand implements Program {
     }
 
     @Override
-    public final int run(Invocation invocation) throws Exception {
+    public int run(Invocation invocation) throws Exception {
         if (OwnFlags.askHelp(invocation.args())) {
             invocation.out().print(CommandName.of(invocation.env()).in(help(invocation.args())));
             return 0;

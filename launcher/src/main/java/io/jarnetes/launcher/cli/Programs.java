@@ -25,6 +25,7 @@ public final class Programs {
         commands.put("stop", StopCommand::new);
         commands.put("member", MemberCommand::new);
         commands.put("snapshot", SnapshotCommand::new);
+        commands.put("challenge", ChallengeCommand::new);
         commands.put("load", LoadCommand::new);
         commands.put("open", OpenCommand::new);
         commands.put("registry", RegistryCommand::new);

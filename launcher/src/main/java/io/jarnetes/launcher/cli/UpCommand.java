@@ -8,6 +8,7 @@ import io.jarnetes.base.output.Terminal;
 import io.jarnetes.inspect.backup.Backup;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.cluster.UpConsole;
+import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.LabContainer;
 import io.jarnetes.launcher.directory.Remembered;
@@ -19,6 +20,7 @@ import io.jarnetes.launcher.snapshot.SavedCluster;
 import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.up.ChallengeOptions;
 import io.jarnetes.launcher.up.ClusterSetup;
 import io.jarnetes.launcher.up.Detached;
 import io.jarnetes.launcher.up.Owner;
@@ -191,6 +193,9 @@ public final class UpCommand extends OwnCommand {
                 printNextSteps(options, true, invocation);
             }
             return status;
+        }
+        if (ChallengeFiles.isChallenge(dir)) {
+            options = ChallengeOptions.prepare(options, flags.all());
         }
         if (temporary.get() && remembered.exists()) {
             throw new UserException(

@@ -3,6 +3,7 @@ package io.jarnetes.launcher.cluster;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Load;
 import io.jarnetes.base.output.Sentence;
+import io.jarnetes.base.probe.ChallengeProbe;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.Remembered;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -70,22 +72,34 @@ public final class ControlClient {
     public void send(String action, List<String> names) {
         String body =
                 Stream.concat(Stream.of(action), names.stream()).collect(Collectors.joining("\n"));
-        CompletableFuture<String> refusal =
-                CompletableFuture.supplyAsync(() -> post(body), Thread::startVirtualThread);
-        CompletableFuture.anyOf(refusal, stop).join();
-        String error = refusal.getNow("interrupted, but the control plane goes on with it");
-        if (!error.isEmpty()) {
-            throw new UserException(error);
-        }
+        var _ = ask(body);
     }
 
-    /** Returns the error; empty if there is none. */
+    /** Checks a challenge; empty while it starts. */
+    public List<ChallengeProbe.Goal> goals() {
+        return GoalLines.read(ask(FaultPort.CHECK));
+    }
+
+    private String ask(String body) {
+        CompletableFuture<String> answer =
+                CompletableFuture.supplyAsync(() -> post(body), Thread::startVirtualThread);
+        try {
+            CompletableFuture.anyOf(stop, answer).join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof UserException refusal ? refusal : e;
+        }
+        if (stop.isDone()) {
+            throw new UserException("interrupted, but the control plane goes on with it");
+        }
+        return answer.join();
+    }
+
     private String post(String body) {
         Path file = dir.resolve(FaultPort.FILE);
         try (UrlClient client = new UrlClient(null)) {
             List<String> lines = Files.readAllLines(file);
             if (lines.size() != 2 || !lines.getFirst().matches("[0-9]{1,5}")) {
-                return file + " is damaged; start `up` again";
+                throw new UserException(file + " is damaged; start `up` again");
             }
             WholeResponse answer =
                     client.send(
@@ -97,12 +111,17 @@ public final class ControlClient {
                             body.getBytes(StandardCharsets.UTF_8),
                             Load.stretch(ANSWER_LIMIT));
             String text = answer.text(StandardCharsets.UTF_8);
-            return answer.status() == 200 || !text.isEmpty() ? text : "it has failed; see the logs";
+            if (answer.status() != 200) {
+                throw new UserException(text.isEmpty() ? "it has failed; see the logs" : text);
+            }
+            return text;
         } catch (NoSuchFileException e) {
-            return "the control plane on %s takes no faults; those of tests do so only with `up --temporary --console=on`"
-                    .formatted(dir);
+            throw new UserException(
+                    "the control plane on %s takes no faults; those of tests do so only with `up --temporary --console=on`"
+                            .formatted(dir),
+                    e);
         } catch (IOException e) {
-            return "the control plane can't be reached: " + Sentence.of(e);
+            throw new UserException("the control plane can't be reached: " + Sentence.of(e), e);
         }
     }
 }

@@ -1,9 +1,11 @@
 package io.jarnetes.launcher.cluster;
 
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.probe.ChallengeProbe;
 import io.jarnetes.base.probe.MemberAction;
 import io.jarnetes.console.Console;
 import io.jarnetes.launcher.directory.PrivateFile;
+import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.net.server.ResponseWriter;
 import io.jarnetes.net.server.WebRequest;
 import io.jarnetes.net.server.WebServer;
@@ -14,28 +16,38 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * How {@code jarnetes member} and {@code snapshot restore} reach {@code up}: a free port and a
- * secret, which are both in a private file of the data directory. It is apart from the console, so
- * that the commands also work where that is read-only or off.
+ * How {@code jarnetes member}, {@code snapshot restore} and {@code challenge check} reach {@code
+ * up}: a free port and a secret, which are both in a private file of the data directory. It is
+ * apart from the console, so that the commands also work where that is read-only or off.
  */
 public final class FaultPort implements AutoCloseable {
     public static final String RESTORE = "restore";
     public static final String RESTART = "restart";
 
+    static final String CHECK = "check";
     static final String FILE = "jarnetes.control";
 
     private final String authorization = "Bearer " + Console.newToken();
     private final MemberFaults faults;
+    private final @Nullable ChallengeProbe challenge;
     private final Path file;
     private final WebServer server;
 
     /**
      * @param address loopback, unless a lab's tools shell must reach it from another container
      */
-    public FaultPort(MemberFaults faults, String address, Path dir, Log log) throws IOException {
+    public FaultPort(
+            MemberFaults faults,
+            @Nullable ChallengeProbe challenge,
+            String address,
+            Path dir,
+            Log log)
+            throws IOException {
         this.faults = faults;
+        this.challenge = challenge;
         file = dir.resolve(FILE);
         server =
                 new WebServer(
@@ -62,9 +74,14 @@ public final class FaultPort implements AutoCloseable {
         List<String> words =
                 List.of(new String(request.body(), StandardCharsets.UTF_8).split("\n", -1));
         try {
+            if (challenge != null && words.equals(List.of(CHECK))) {
+                response.sendText(
+                        200, ResponseWriter.PLAIN_TEXT, GoalLines.write(challenge.goals()));
+                return;
+            }
             act(words.getFirst(), words.size() == 1 ? List.of("") : words.subList(1, words.size()));
             response.sendText(200, ResponseWriter.PLAIN_TEXT, "");
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException | UserException e) {
             response.sendText(400, ResponseWriter.PLAIN_TEXT, String.valueOf(e.getMessage()));
         }
     }

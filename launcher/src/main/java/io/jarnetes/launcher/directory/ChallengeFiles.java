@@ -1,7 +1,22 @@
 package io.jarnetes.launcher.directory;
 
+import io.jarnetes.base.output.Sentence;
+import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.text.ShellSyntax;
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.os.Folders;
+import io.jarnetes.os.Platform;
+import java.io.File;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** The folder in which a challenge's data directory keeps the challenge and its progress. */
 public final class ChallengeFiles {
@@ -19,5 +34,139 @@ public final class ChallengeFiles {
 
     public static boolean isChallenge(Path dataDir) {
         return Files.isRegularFile(definition(dataDir));
+    }
+
+    public static Path progress(Path dataDir) {
+        return folder(dataDir).resolve("progress");
+    }
+
+    /** The launchers that a connected shell has on its PATH. */
+    public static Path programs(Path dataDir) {
+        return folder(dataDir).resolve("bin");
+    }
+
+    private static Path lock(Path dataDir) {
+        return folder(dataDir).resolve("start.lock");
+    }
+
+    private static Path built(Path dataDir) {
+        return folder(dataDir).resolve("built");
+    }
+
+    /** Whether the set-up has finished, so that the cluster is the student's work. */
+    public static boolean isBuilt(Path dataDir) {
+        return Files.exists(built(dataDir));
+    }
+
+    public static void markBuilt(Path dataDir) {
+        try {
+            Files.write(built(dataDir), new byte[0]);
+            Platform.current().syncDirectory(folder(dataDir));
+        } catch (IOException e) {
+            throw new UserException("the data directory can't be written: " + Sentence.of(e), e);
+        }
+    }
+
+    static String notRunning(Path dataDir) {
+        return "the challenge on %s isn't running; continue it with `jarnetes challenge start --data-dir %s`"
+                .formatted(dataDir, ShellSyntax.current().quoted(dataDir));
+    }
+
+    /**
+     * Opens the file by which starts and resets take turns.
+     *
+     * @throws UserException unless the directory is new, empty or a challenge's
+     */
+    public static FileChannel openLock(Path dataDir) throws IOException {
+        if (dataDir.toString().contains(File.pathSeparator)) {
+            throw new UserException(
+                    "%s has a \"%s\", which neither KUBECONFIG nor the PATH allows; choose another --data-dir"
+                            .formatted(dataDir, File.pathSeparator));
+        }
+        if (Files.exists(dataDir) && !isUnused(dataDir) && !isChallenge(dataDir)) {
+            throw new UserException(
+                    "%s %s; choose another --data-dir"
+                            .formatted(
+                                    dataDir,
+                                    Files.exists(dataDir.resolve(Remembered.FILE))
+                                            ? "holds a cluster that is not a challenge"
+                                            : "is neither an empty directory nor a challenge's"));
+        }
+        Files.createDirectories(folder(dataDir));
+        return FileChannel.open(lock(dataDir), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    }
+
+    /** Another start may just have made the folder, or may have been killed after that. */
+    private static boolean isUnused(Path dataDir) throws IOException {
+        if (!Files.isDirectory(dataDir)) {
+            return false;
+        }
+        List<Path> entries = list(dataDir);
+        return entries.isEmpty()
+                || (entries.equals(List.of(folder(dataDir)))
+                        && (list(folder(dataDir)).isEmpty() || Files.exists(lock(dataDir))));
+    }
+
+    /** The options and ports of the last start, even if its cluster has been removed. */
+    public static Optional<UpOptions> lastStart(Path dataDir) {
+        try {
+            return Stream.of(dataDir, folder(dataDir))
+                    .map(Remembered::read)
+                    .filter(Remembered::exists)
+                    .findFirst()
+                    .map(Remembered::lastStart);
+        } catch (UserException e) {
+            // A reset must work whatever the student has damaged.
+            return Optional.empty();
+        }
+    }
+
+    /** Deletes a stopped challenge's cluster. The progress and the student's snapshots stay. */
+    public static void removeCluster(Path dataDir) throws IOException {
+        try (DirectoryLock _ =
+                DirectoryLock.take(dataDir)
+                        .orElseThrow(() ->
+                                new UserException(dataDir + " is in use by a running jarnetes"))) {
+            // This goes first, so that the next start finishes an interrupted removal.
+            Files.deleteIfExists(built(dataDir));
+            Path last = folder(dataDir).resolve(Remembered.FILE);
+            if (Files.isRegularFile(dataDir.resolve(Remembered.FILE))) {
+                Platform.current().rename(dataDir.resolve(Remembered.FILE), last);
+            }
+            Set<Path> kept =
+                    Set.of(
+                            last,
+                            definition(dataDir),
+                            progress(dataDir),
+                            programs(dataDir),
+                            lock(dataDir),
+                            dataDir.resolve(DirectoryLock.FILE),
+                            dataDir.resolve(LockHolder.FILE),
+                            DataDirectory.snapshots(dataDir),
+                            new Logs(DataDirectory.logs(dataDir)).file("up"));
+            deleteIn(dataDir, kept);
+        }
+    }
+
+    /** Enters only what can't be deleted as it is, and so follows neither links nor junctions. */
+    private static void deleteIn(Path folder, Set<Path> kept) throws IOException {
+        for (Path entry : list(folder)) {
+            try {
+                if (!kept.contains(entry) || Files.isSymbolicLink(entry)) {
+                    Files.deleteIfExists(entry);
+                }
+            } catch (DirectoryNotEmptyException e) {
+                deleteIn(entry, kept);
+                if (list(entry).isEmpty()) {
+                    Folders.delete(entry);
+                }
+            }
+        }
+    }
+
+    private static List<Path> list(Path folder) throws IOException {
+        try (Stream<Path> files = Folders.list(folder)) {
+            return files.toList();
+        }
     }
 }

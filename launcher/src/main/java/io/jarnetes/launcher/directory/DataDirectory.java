@@ -25,6 +25,9 @@ import java.util.stream.Stream;
  */
 public final class DataDirectory implements AutoCloseable {
 
+    /** Names the data directory for commands that get no {@code --data-dir}. */
+    public static final String VARIABLE = "JARNETES_DATA_DIR";
+
     private static final String LOGS = "logs";
     private static final String SNAPSHOTS = "snapshots";
 
@@ -102,7 +105,9 @@ public final class DataDirectory implements AutoCloseable {
 
     /** Refuses a directory that contains other files. */
     private static void refuseForeign(Path dir) {
-        if (!Files.isDirectory(dir) || Files.exists(dir.resolve(Remembered.FILE))) {
+        if (!Files.isDirectory(dir)
+                || Files.exists(dir.resolve(Remembered.FILE))
+                || ChallengeFiles.isChallenge(dir)) {
             return;
         }
         try (Stream<Path> files = Folders.list(dir)) {
@@ -179,7 +184,8 @@ public final class DataDirectory implements AutoCloseable {
      * that a component has written. Files of earlier starts are never touched.
      */
     public void discard() {
-        if (!fresh) {
+        // The author of a challenge may need the remains, which its next start removes.
+        if (!fresh || ChallengeFiles.isChallenge(dir)) {
             return;
         }
         try {
@@ -303,6 +309,9 @@ public final class DataDirectory implements AutoCloseable {
 
     /** The error message of a command that needs a running control plane. */
     public static String nothingRuns(Path dir) {
+        if (ChallengeFiles.isChallenge(dir)) {
+            return ChallengeFiles.notRunning(dir);
+        }
         return "no control plane is ready on %s; start one with `jarnetes up --data-dir %s`"
                 .formatted(dir, ShellSyntax.current().quoted(dir));
     }
@@ -334,7 +343,7 @@ public final class DataDirectory implements AutoCloseable {
 
     /** A lab's tools shell has the variable, because its data directory is mounted elsewhere. */
     public static String usual() {
-        return System.getenv().getOrDefault("JARNETES_DATA_DIR", UpOptions.DATA_DIR);
+        return System.getenv().getOrDefault(VARIABLE, UpOptions.DATA_DIR);
     }
 
     /** The words by which a command in the current folder names this data directory. */

@@ -91,6 +91,11 @@ public final class DirectoryLock implements AutoCloseable {
                 || (isHeldUnseen(dir) && Files.exists(DataDirectory.envFile(dir)));
     }
 
+    /** False if another process is known to have the lock. */
+    public static boolean mayBeHeldBy(Path dir, ProcessId id) {
+        return LockHolder.process(dir).orElse(id).equals(id);
+    }
+
     private static boolean isHeldUnseen(Path dir) {
         return !isLocked(dir, HELD) && LockHolder.runs(dir);
     }

@@ -124,4 +124,13 @@ final class LockHolder {
             return false;
         }
     }
+
+    /** Empty if the record couldn't be written. */
+    static Optional<ProcessId> process(Path dir) {
+        try {
+            return Files.readString(dir.resolve(FILE)).lines().findFirst().map(ProcessId::parse);
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
 }

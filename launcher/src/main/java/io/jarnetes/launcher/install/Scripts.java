@@ -191,7 +191,7 @@ final class Scripts {
     }
 
     /** {@code launch.sh} with the lists that it needs. */
-    private String functions() throws IOException {
+    String functions() throws IOException {
         StringBuilder text = new StringBuilder();
         flags.forEach((name, line) -> text.append("jvm_" + name + "=" + Shell.quoted(line) + "\n"));
         return text + String.join("\n", JvmFlags.resource("launch.sh")) + "\n";

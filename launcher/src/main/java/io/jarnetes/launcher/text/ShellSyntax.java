@@ -126,6 +126,37 @@ public record ShellSyntax(UserShell shell) {
         };
     }
 
+    /** A line of a script that removes an environment variable. */
+    public String unset(String name) {
+        return switch (shell) {
+            case SH -> "unset " + name + "\n";
+            case FISH -> "set -e -g " + name + "\n";
+            case POWERSHELL -> "$env:" + name + " = $null\n";
+            case CMD -> export(name, "");
+        };
+    }
+
+    /**
+     * A line of a script that puts a folder first on the PATH.
+     *
+     * @param below the folder, relative to the one in the variable; it must need no quotes
+     */
+    public String prependToPath(String variable, Path below) {
+        String line =
+                switch (shell) {
+                    case SH ->
+                            // Git Bash needs a path without the colon of the drive.
+                            Platform.current().scriptShell() == UserShell.CMD
+                                    ? "PATH=$(cygpath \"$%s/%s\"):$PATH\n"
+                                    : "PATH=$%s/%s:$PATH; export PATH\n";
+                    case FISH -> "set -gx PATH $%s/%s $PATH\n";
+                    case POWERSHELL ->
+                            "$env:PATH = \"$env:%s/%s\" + [IO.Path]::PathSeparator + $env:PATH\n";
+                    case CMD -> "set \"PATH=%%%s%%\\%s;%%PATH%%\"\r\n";
+                };
+        return line.formatted(variable, below);
+    }
+
     private static boolean isAscii(String text) {
         return !BEYOND_ASCII.matcher(text).find();
     }

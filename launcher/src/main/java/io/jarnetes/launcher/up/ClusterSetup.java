@@ -6,6 +6,7 @@ import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.ComponentRules;
 import io.jarnetes.launcher.cluster.UpConsole;
+import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.Remembered;
@@ -122,14 +123,17 @@ public final class ClusterSetup {
             DockerWorkers workers,
             boolean inLab,
             Progress progress) {
+        boolean challenge = ChallengeFiles.isChallenge(directory.path());
         Ports ports = Ports.choose(options, directory.slots());
         directory.remember(options, ports, Platform.current().hostName());
-        if (staticPods) {
+        if (staticPods || challenge) {
             Manifests.enable(directory.path(), inLab);
         }
         CommandLines lines =
                 new CommandLines(options, ports, directory.path(), directory.identity());
-        return new RunningCluster(directory, lines, options, workers, inLab, progress);
+        Progress shown =
+                challenge ? new RunningChallenge.Discreet(directory.path(), progress) : progress;
+        return new RunningCluster(directory, lines, options, workers, inLab, shown);
     }
 
     private static void discard(DataDirectory directory, Throwable why) {

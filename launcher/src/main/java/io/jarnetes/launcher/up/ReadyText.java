@@ -93,7 +93,8 @@ public final class ReadyText {
                         (name.text() + " stop " + syntax.line(DataDirectory.naming(dir))).strip());
     }
 
-    private static String setVariables(Path dir, ShellSyntax syntax, CommandName name) {
+    /** The command that connects a shell. */
+    public static String setVariables(Path dir, ShellSyntax syntax, CommandName name) {
         return syntax.shell() == UserShell.SH
                 ? ". " + syntax.quoted(DataDirectory.envFile(dir))
                 : env("", dir, syntax, name);

@@ -176,4 +176,11 @@ public record ReadyWait(
         }
         return answer.ok();
     }
+
+    /** Ends a wait with an error as soon as a cause is known. */
+    static Consumer<String> failWith(String prefix) {
+        return causes -> {
+            throw new UserException(prefix + "the control plane can't become ready:\n" + causes);
+        };
+    }
 }

@@ -7,6 +7,7 @@ import io.jarnetes.base.probe.Tap;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.challenge.setup.Stage;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.Component;
 import io.jarnetes.launcher.cluster.Components;
@@ -15,6 +16,7 @@ import io.jarnetes.launcher.cluster.EtcdMembers;
 import io.jarnetes.launcher.cluster.RestartPolicy;
 import io.jarnetes.launcher.cluster.Switches;
 import io.jarnetes.launcher.cluster.UpConsole;
+import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.LabContainer;
 import io.jarnetes.launcher.directory.StatusFile;
@@ -34,6 +36,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -185,7 +188,12 @@ public final class RunningCluster implements AutoCloseable {
             new Swap(directory.path()).run(staged);
             launched = Instant.now();
         });
-        if (!awaitReady(stop, Progress.silent(), failWith("the snapshot is restored, but "))) {
+        if (!readyWait()
+                .await(
+                        launched,
+                        stop,
+                        Progress.silent(),
+                        ReadyWait.failWith("the snapshot is restored, but "))) {
             throw new UserException("the snapshot is restored, but the control plane was stopped");
         }
         // If the restore has unblocked the start, wait until jarnetes.env is written.
@@ -216,8 +224,9 @@ public final class RunningCluster implements AutoCloseable {
         } catch (IOException e) {
             throw new UserException("logs can't be written: " + Sentence.of(e), e);
         }
-        // A test's first snapshot waits for all controllers, and workers need several to join.
-        if (options.temporary() || options.workers().enabled()) {
+        boolean isChallenge = ChallengeFiles.isChallenge(dataDir());
+        // Tests' snapshots and challenges need all controllers, and workers need several to join.
+        if (options.temporary() || isChallenge || options.workers().enabled()) {
             headStart.complete(null);
         }
         if (notReady != null) {
@@ -234,10 +243,29 @@ public final class RunningCluster implements AutoCloseable {
         }
         launched = Instant.now();
         components.startAll();
+        switches.restoreStops();
         if (staticPods != null) {
             staticPods.watch();
         }
+        RunningChallenge challenge = isChallenge ? new RunningChallenge(dataDir()) : null;
+        openConsole(challenge, stop);
+        if (challenge != null) {
+            open(challenge, stop);
+        } else if (readyWait()
+                .await(
+                        launched,
+                        stop,
+                        progress,
+                        notReady != null && existing ? notReady : ReadyWait.failWith(""))) {
+            announceReady(stop);
+        }
+    }
+
+    private void openConsole(@Nullable RunningChallenge challenge, CompletableFuture<Void> stop) {
         if (console != null) {
+            if (challenge != null) {
+                console.show(challenge);
+            }
             Controls controls =
                     new Controls(members, components, switches, staged -> restore(staged, stop));
             console.open(directory.path(), controls, progress);
@@ -245,8 +273,23 @@ public final class RunningCluster implements AutoCloseable {
                 directory.writeEnv(EnvFile.text(this));
             }
         }
-        if (awaitReady(stop, progress, notReady != null && existing ? notReady : failWith(""))) {
-            announceReady(stop);
+    }
+
+    private void open(RunningChallenge challenge, CompletableFuture<Void> stop) {
+        StaticPods pods = Objects.requireNonNull(staticPods);
+        var stage =
+                new Stage(
+                        dataDir(),
+                        lines,
+                        components,
+                        switches,
+                        members,
+                        pods,
+                        starter.running(),
+                        stop);
+        if (challenge.open(stage, readyWait(), launched, progress)) {
+            markReady();
+            progress.notice(challenge.introduction());
         }
     }
 
@@ -260,11 +303,7 @@ public final class RunningCluster implements AutoCloseable {
         if (mayHaveSpareNodes) {
             reportSpareNodes();
         }
-        // The lock keeps a concurrent membership change from being overwritten.
-        synchronized (directory) {
-            directory.ready(EnvFile.text(this));
-        }
-        wasReady.complete(null);
+        markReady();
         // A temporary control plane makes the key only when its kubeconfig is asked for, so
         // that it doesn't take CPU time from the first test.
         if (!options.temporary()) {
@@ -272,16 +311,16 @@ public final class RunningCluster implements AutoCloseable {
         }
     }
 
-    private boolean awaitReady(
-            CompletableFuture<Void> stop, Progress shown, Consumer<String> notReady) {
-        return new ReadyWait(directory, lines, options, credentials, components)
-                .await(launched, stop, shown, notReady);
+    private void markReady() {
+        // The lock keeps a concurrent membership change from being overwritten.
+        synchronized (directory) {
+            directory.ready(EnvFile.text(this));
+        }
+        wasReady.complete(null);
     }
 
-    private static Consumer<String> failWith(String prefix) {
-        return causes -> {
-            throw new UserException(prefix + "the control plane can't become ready:\n" + causes);
-        };
+    private ReadyWait readyWait() {
+        return new ReadyWait(directory, lines, options, credentials, components);
     }
 
     public CompletableFuture<String> failed() {

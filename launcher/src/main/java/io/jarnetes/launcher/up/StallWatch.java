@@ -35,7 +35,7 @@ final class StallWatch implements Progress, AutoCloseable {
     private static final int CONCURRENT_DIAGNOSES = 2;
 
     /** Class loading counts as progress: it continues in a slow start, and stops in a stuck one. */
-    private static final int CLASSES_OF_PROGRESS = 200;
+    static final int CLASSES_OF_PROGRESS = 200;
 
     private final Path dir;
     private final Components components;
@@ -167,7 +167,7 @@ final class StallWatch implements Progress, AutoCloseable {
         return error.isEmpty() ? "" : "; the last error: " + error;
     }
 
-    private static long loadedClasses() {
+    static long loadedClasses() {
         return ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount();
     }
 

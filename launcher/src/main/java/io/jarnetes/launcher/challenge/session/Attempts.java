@@ -1,0 +1,136 @@
+package io.jarnetes.launcher.challenge.session;
+
+import io.jarnetes.launcher.challenge.Attempt;
+import io.jarnetes.launcher.challenge.Catalog;
+import io.jarnetes.launcher.directory.ChallengeFiles;
+import io.jarnetes.launcher.directory.DataDirectory;
+import io.jarnetes.launcher.text.ShellSyntax;
+import io.jarnetes.launcher.text.UserException;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the challenges that were started. There is no index: their directories are the record. */
+public final class Attempts {
+
+    private static final String ROOT = "jarnetes-challenges";
+    private static final String ROOT_VARIABLE = "JARNETES_CHALLENGES_DIR";
+
+    private final @Nullable Path given;
+    private final @Nullable Path connected;
+    private final Path root;
+    private final Path here;
+
+    /**
+     * @param given the value of {@code --data-dir}, which rules out all other directories
+     * @param here the current folder
+     */
+    public Attempts(@Nullable Path given, Map<String, String> env, Path here) {
+        this.given = given;
+        this.here = here;
+        String named = env.getOrDefault(DataDirectory.VARIABLE, "");
+        // Without the variable, this is the current folder, which may be a challenge's too.
+        Path dir = here.resolve(named).normalize();
+        this.connected = ChallengeFiles.isChallenge(dir) ? dir : null;
+        String chosen = env.getOrDefault(ROOT_VARIABLE, "");
+        this.root =
+                chosen.isEmpty()
+                        ? rootAbove(connected).or(() -> rootAbove(here)).orElse(here.resolve(ROOT))
+                        : here.resolve(chosen).normalize();
+    }
+
+    private static Optional<Path> rootAbove(@Nullable Path dir) {
+        for (Path above = dir; above != null; above = above.getParent()) {
+            if (above.endsWith(ROOT)) {
+                return Optional.of(above);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Stream<Path> nearby() {
+        Stream<Path> usual =
+                Stream.of(root, here.resolve(ROOT)).distinct().flatMap(Attempts::children);
+        return Stream.concat(Stream.ofNullable(connected), usual).distinct();
+    }
+
+    private static Stream<Path> children(Path folder) {
+        File[] files = folder.toFile().listFiles();
+        return files == null ? Stream.empty() : Stream.of(files).map(File::toPath).sorted();
+    }
+
+    private Stream<Path> dirs() {
+        return given == null ? nearby() : Stream.of(given);
+    }
+
+    /** Includes the challenges that others have replaced; the latest comes last. */
+    List<Attempt> all() {
+        return dirs().flatMap(dir -> Attempt.all(dir).stream())
+                .sorted(Comparator.comparing(Attempt::started))
+                .toList();
+    }
+
+    /** The challenges that run in other directories than this one. */
+    List<Attempt> runningBeside(Path dir) {
+        return nearby().filter(other -> !other.equals(dir))
+                .flatMap(other -> Attempt.current(other).stream())
+                .filter(Attempt::runs)
+                .toList();
+    }
+
+    /**
+     * The running challenge that the shell is connected to, or else the one last started.
+     *
+     * @param word a name or a teacher's folder; empty for any
+     */
+    Optional<Attempt> find(String word) {
+        String path = here.resolve(word).normalize().toString();
+        List<Attempt> found =
+                dirs().flatMap(dir -> Attempt.current(dir).stream())
+                        .filter(each ->
+                                word.isEmpty()
+                                        || each.name().equals(word)
+                                        || each.source().equals(path))
+                        .toList();
+        return found.stream()
+                .filter(each -> each.dir().equals(connected) && each.runs())
+                .findFirst()
+                .or(() -> found.stream().max(Comparator.comparing(Attempt::started)));
+    }
+
+    Attempt require(String word) {
+        return find(word).orElseThrow(() -> new UserException(whyNotFound(word)));
+    }
+
+    private String whyNotFound(String word) {
+        if (given != null) {
+            return Attempt.current(given)
+                    .map(held ->
+                            "%s holds the challenge %s, not %s".formatted(given, held.name(), word))
+                    .orElse(given + " holds no challenge");
+        }
+        if (word.isEmpty()) {
+            return "no challenge has been started in %s; choose one from `jarnetes challenge list`, or name its --data-dir"
+                    .formatted(root);
+        }
+        return "%s hasn't been started in %s; start it with `jarnetes challenge start %s`, or name its --data-dir"
+                .formatted(Catalog.resolve(word).name(), root, ShellSyntax.current().quoted(word));
+    }
+
+    /** The directory for a challenge that hasn't been started. */
+    Path newDir(String name) {
+        return given == null ? root.resolve(name) : given;
+    }
+
+    /** The words by which a later command in this shell finds the attempt. */
+    List<String> naming(Attempt attempt) {
+        return attempt.dir().equals(root.resolve(attempt.name()))
+                ? List.of(attempt.name())
+                : List.of("--data-dir", attempt.dir().toString());
+    }
+}

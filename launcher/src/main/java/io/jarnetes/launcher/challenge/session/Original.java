@@ -1,0 +1,88 @@
+package io.jarnetes.launcher.challenge.session;
+
+import io.jarnetes.launcher.challenge.Attempt;
+import io.jarnetes.launcher.challenge.Catalog;
+import io.jarnetes.launcher.challenge.format.Folder;
+import io.jarnetes.launcher.directory.ChallengeFiles;
+import io.jarnetes.launcher.text.ShellSyntax;
+import io.jarnetes.launcher.text.UserException;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/**
+ * A challenge's files, and where they come from.
+ *
+ * @param path the teacher's folder, absolute; empty for a built-in challenge
+ */
+record Original(Folder folder, String path) {
+
+    /** The name of a built-in challenge wins over a folder of that name. */
+    static Original named(String word) {
+        return new Original(Catalog.resolve(word), pathOf(word));
+    }
+
+    static String pathOf(String word) {
+        return Catalog.names().contains(word)
+                ? ""
+                : Path.of(word).toAbsolutePath().normalize().toString();
+    }
+
+    /** The copy that the attempt's cluster was built from. */
+    static Original stored(Attempt attempt) {
+        return new Original(
+                Folder.unzip(ChallengeFiles.definition(attempt.dir())), attempt.source());
+    }
+
+    /** The original as it is now, or the stored copy if the original is gone. */
+    static Original latest(Attempt attempt) {
+        String word = attempt.source().isEmpty() ? attempt.name() : attempt.source();
+        boolean exists =
+                attempt.source().isEmpty() ? Catalog.names().contains(word) : isFolder(word);
+        return exists ? named(word) : stored(attempt);
+    }
+
+    static boolean isFolder(String word) {
+        return new File(word, Folder.DEFINITION).exists();
+    }
+
+    boolean isBuiltIn() {
+        return path.isEmpty();
+    }
+
+    /** A reset would delete a teacher's folder inside the data directory. */
+    void requireOutside(Path dir) {
+        try {
+            if (!isBuiltIn() && Path.of(path).toRealPath().startsWith(dir.toRealPath())) {
+                throw new UserException(
+                        "%s is inside the data directory %s; choose another --data-dir"
+                                .formatted(path, dir));
+            }
+        } catch (IOException e) {
+            // One of the two doesn't exist.
+        }
+    }
+
+    /** Refuses a directory that holds another challenge. A folder may have moved, or changed. */
+    void requireHeldBy(Path dir) {
+        Attempt held = Attempt.current(dir).orElse(null);
+        if (held != null
+                && held.name().equals(folder.name())
+                && (held.source().equals(path) || stored(held).folder().sameFiles(folder))) {
+            return;
+        }
+        ShellSyntax syntax = ShellSyntax.current();
+        throw new UserException(
+                "%s holds another challenge%s; choose another --data-dir, or replace it with `jarnetes challenge reset %s --data-dir %s`"
+                        .formatted(
+                                dir,
+                                held == null
+                                        ? ""
+                                        : ", "
+                                                + (held.source().isEmpty()
+                                                        ? held.name()
+                                                        : held.source()),
+                                syntax.quoted(isBuiltIn() ? folder.name() : path),
+                                syntax.quoted(dir)));
+    }
+}

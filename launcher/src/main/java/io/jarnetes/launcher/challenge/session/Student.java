@@ -1,0 +1,224 @@
+package io.jarnetes.launcher.challenge.session;
+
+import io.jarnetes.base.Invocation;
+import io.jarnetes.base.output.Terminal;
+import io.jarnetes.kubemodel.Json;
+import io.jarnetes.launcher.challenge.Attempt;
+import io.jarnetes.launcher.challenge.Catalog;
+import io.jarnetes.launcher.challenge.Challenge;
+import io.jarnetes.launcher.challenge.Verdict;
+import io.jarnetes.launcher.challenge.format.Text;
+import io.jarnetes.launcher.cluster.UpConsole;
+import io.jarnetes.launcher.directory.ChallengeFiles;
+import io.jarnetes.launcher.text.CommandName;
+import io.jarnetes.launcher.text.ShellSyntax;
+import io.jarnetes.launcher.up.ReadyText;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A student's commands, and what they print. Each takes a challenge's name or folder, or an empty
+ * word for the current one.
+ */
+public record Student(Attempts attempts, Screen screen, Invocation invocation) {
+
+    private static final Duration CHECK_PAUSE = Duration.ofMillis(300);
+
+    /**
+     * @param anew whether this is a reset
+     */
+    public void start(String word, boolean ephemeral, boolean anew) {
+        Attempt before = word.isEmpty() ? attempts.require(word) : attempts.find(word).orElse(null);
+        Original source = source(word, before, anew);
+        Path dir = before == null ? attempts.newDir(source.folder().name()) : before.dir();
+        boolean continues = !anew && ChallengeFiles.isBuilt(dir);
+        if (Terminal.isInteractive(invocation)) {
+            screen.say("Starting %s ...\n", "正在啟動 %s……\n", source.folder().name());
+        }
+        if (anew) {
+            new Session(dir, invocation).reset(source, ephemeral);
+        } else {
+            new Session(dir, invocation).start(source, ephemeral);
+        }
+        Attempt attempt = Attempt.current(dir).orElseThrow();
+        printTask(attempt);
+        if (continues) {
+            printContinued(attempt, source);
+        }
+        for (Attempt other : attempts.runningBeside(dir)) {
+            screen.say(
+                    "%s is still running; `%s` stops it.",
+                    "%s 仍在執行；可用 `%s` 停止。", other.name(), command("stop", other));
+        }
+    }
+
+    private static Original source(String word, @Nullable Attempt before, boolean anew) {
+        if (before == null
+                || (!word.isEmpty()
+                        && Original.isFolder(word)
+                        && !Catalog.names().contains(word))) {
+            return Original.named(word);
+        }
+        return anew || !ChallengeFiles.isBuilt(before.dir())
+                ? Original.latest(before)
+                : Original.stored(before);
+    }
+
+    private void printTask(Attempt attempt) {
+        Challenge challenge = challenge(attempt);
+        screen.title(attempt);
+        screen.markdown(challenge.task());
+        screen.say("\nGoals:", "\n目標：");
+        challenge.goals().texts().forEach(goal -> screen.line("  - " + goal.in(screen.language())));
+        screen.say(
+                "\nConnect your shell:\n\n  %s\n",
+                "\n連接你的 shell：\n\n  %s\n",
+                ReadyText.setVariables(
+                        attempt.dir(), ShellSyntax.current(), CommandName.of(invocation.env())));
+        screen.say(
+                "Then `%s` checks the goals, and `%s` helps.",
+                "之後可用 `%s` 檢查目標，用 `%s` 取得提示。",
+                screen.command("check", List.of()),
+                screen.command("hint", List.of()));
+        UpConsole.line(attempt.dir(), Terminal.isInteractive(invocation))
+                .lines()
+                .forEach(screen::line);
+    }
+
+    private void printContinued(Attempt attempt, Original source) {
+        screen.say(
+                "The cluster is as you left it; `%s` starts over.",
+                "叢集保持你離開時的狀態；可用 `%s` 重新開始。", command("reset", attempt));
+        if (!Original.stored(attempt).folder().sameFiles(source.folder())) {
+            screen.say(
+                    "The challenge's folder has changed; only a reset reads it again.",
+                    "挑戰的資料夾已變更；重設後才會重新讀取。");
+        }
+    }
+
+    /**
+     * Returns whether all goals are met.
+     *
+     * @param wait how long to repeat a check that fails
+     */
+    public boolean check(String word, Duration wait, boolean json) {
+        Attempt attempt = attempts.require(word);
+        List<Verdict> goals = await(attempt, wait);
+        long met = goals.stream().filter(Verdict::met).count();
+        boolean solved = met == goals.size();
+        if (json) {
+            screen.line(
+                    Json.of("name", attempt.name(), "solved", solved, "goals", goals)
+                            .toPrettyString());
+            return solved;
+        }
+        screen.title(attempt);
+        for (Verdict goal : goals) {
+            if (goal.met()) {
+                screen.say("  met      %s", "  已達成   %s", goal.text());
+            } else {
+                screen.say("  not met  %s", "  未達成   %s", goal.text());
+                screen.line("           " + goal.reason());
+            }
+        }
+        if (solved) {
+            printSolved(attempt);
+        } else {
+            screen.say("\nGoals met: %d of %d.", "\n已達成 %d 個目標，共 %d 個。", met, goals.size());
+        }
+        return solved;
+    }
+
+    private List<Verdict> await(Attempt attempt, Duration wait) {
+        long began = System.nanoTime();
+        while (true) {
+            List<Verdict> goals = new Session(attempt.dir(), invocation).check(screen.language());
+            if (goals.stream().allMatch(Verdict::met)
+                    || System.nanoTime() - began >= wait.toNanos()) {
+                return goals;
+            }
+            LockSupport.parkNanos(CHECK_PAUSE.toNanos());
+        }
+    }
+
+    private void printSolved(Attempt attempt) {
+        screen.say(
+                "\nSolved. `%s` explains the cause.",
+                "\n挑戰成功。`%s` 會說明原因。", command("solution", attempt));
+        List<String> open = new ArrayList<>(Catalog.names());
+        Collections.rotate(open, -open.indexOf(attempt.name()) - 1);
+        attempts.all().stream()
+                .filter(each -> each.isSolved() && each.source().isEmpty())
+                .forEach(each -> open.remove(each.name()));
+        if (!open.isEmpty()) {
+            screen.say(
+                    "Next:\n  %s\n  %s",
+                    "下一個：\n  %s\n  %s",
+                    command("stop", attempt),
+                    screen.command("start", open.subList(0, 1)));
+        }
+    }
+
+    public void hint(String word) {
+        Attempt attempt = attempts.require(word);
+        List<Text> hints = challenge(attempt).hints();
+        int used = attempt.hintsUsed();
+        int last = Math.min(used + 1, hints.size());
+        attempt.recordHints(last);
+        screen.title(attempt);
+        for (int number = used == hints.size() ? 1 : last; number <= last; number++) {
+            screen.say("Hint %d of %d:", "提示 %d／%d：", number, hints.size());
+            screen.markdown(hints.get(number - 1));
+            if (last == hints.size()) {
+                screen.line("");
+            }
+        }
+        if (last == hints.size()) {
+            screen.say(
+                    "There are no more hints; `%s` shows the repair.",
+                    "沒有更多提示了；`%s` 會顯示修復方法。", command("solution", attempt));
+        }
+    }
+
+    /**
+     * @param commands whether to print only the script
+     */
+    public void solution(String word, boolean commands) {
+        Attempt attempt = attempts.require(word);
+        Challenge challenge = challenge(attempt);
+        // Reading the explanation after a success isn't help.
+        if (!attempt.isSolved()) {
+            attempt.recordSolutionSeen();
+        }
+        if (commands) {
+            challenge.repair().forEach(script -> screen.line(script.commands().stripTrailing()));
+        } else {
+            screen.title(attempt);
+            screen.markdown(challenge.solution());
+        }
+    }
+
+    public void stop(String word) {
+        Attempt attempt = attempts.require(word);
+        boolean ran = attempt.runs();
+        new Session(attempt.dir(), invocation).stop();
+        screen.say(
+                (ran ? "Stopped %s" : "%s isn't running") + "; `%s` continues it.",
+                (ran ? "已停止 %s" : "%s 沒有在執行") + "；可用 `%s` 繼續。",
+                attempt.name(),
+                command("start", attempt));
+    }
+
+    private static Challenge challenge(Attempt attempt) {
+        return Challenge.read(Original.stored(attempt).folder());
+    }
+
+    private String command(String verb, Attempt attempt) {
+        return screen.command(verb, attempts.naming(attempt));
+    }
+}

@@ -1,0 +1,40 @@
+package io.jarnetes.launcher.cluster;
+
+import io.jarnetes.base.probe.ChallengeProbe.Goal;
+import io.jarnetes.base.probe.ChallengeProbe.Words;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The answer to {@link FaultPort#CHECK}: a line for each goal, with tabs between its fields.
+ * Loading a JSON parser would take the client longer than the check.
+ */
+final class GoalLines {
+
+    private GoalLines() {}
+
+    static String write(List<Goal> goals) {
+        return goals.stream()
+                .map(goal -> goal.met() + fields(goal.text()) + fields(goal.reason()) + "\n")
+                .collect(Collectors.joining());
+    }
+
+    private static String fields(Words words) {
+        return Stream.of(words.english(), words.chinese())
+                .map(text -> "\t" + text.strip().replaceAll("\\s+", " "))
+                .collect(Collectors.joining());
+    }
+
+    static List<Goal> read(String text) {
+        return text.lines().map(GoalLines::goal).toList();
+    }
+
+    private static Goal goal(String line) {
+        String[] fields = line.split("\t", -1);
+        return new Goal(
+                new Words(fields[1], fields[2]),
+                Boolean.parseBoolean(fields[0]),
+                new Words(fields[3], fields[4]));
+    }
+}

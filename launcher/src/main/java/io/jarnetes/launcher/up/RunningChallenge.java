@@ -1,0 +1,141 @@
+package io.jarnetes.launcher.up;
+
+import io.jarnetes.base.output.Sentence;
+import io.jarnetes.base.probe.ChallengeProbe;
+import io.jarnetes.base.probe.ChallengeProbe.Goal;
+import io.jarnetes.base.probe.ChallengeProbe.Words;
+import io.jarnetes.launcher.Progress;
+import io.jarnetes.launcher.challenge.Attempt;
+import io.jarnetes.launcher.challenge.Challenge;
+import io.jarnetes.launcher.challenge.format.Folder;
+import io.jarnetes.launcher.challenge.format.Text;
+import io.jarnetes.launcher.challenge.setup.Stage;
+import io.jarnetes.launcher.directory.ChallengeFiles;
+import io.jarnetes.launcher.directory.DataDirectory;
+import io.jarnetes.launcher.install.ShellPrograms;
+import io.jarnetes.launcher.text.CommandName;
+import io.jarnetes.launcher.text.ShellSyntax;
+import io.jarnetes.launcher.text.UserException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** A challenge inside {@code up}: its set-up, and its checks for the console and for commands. */
+final class RunningChallenge implements ChallengeProbe {
+
+    private final Path dir;
+    private final Challenge challenge;
+    private final Attempt attempt;
+
+    RunningChallenge(Path dir) {
+        this.dir = dir;
+        this.challenge = Challenge.read(Folder.unzip(ChallengeFiles.definition(dir)));
+        this.attempt =
+                Attempt.current(dir)
+                        .orElseThrow(() ->
+                                new UserException(
+                                        "the challenge's record is damaged; start it over with `jarnetes challenge reset NAME --data-dir %s`"
+                                                .formatted(ShellSyntax.current().quoted(dir))));
+    }
+
+    /** Drops the notices of a start, because they would tell what the set-up has broken. */
+    record Discreet(Path dir, Progress shown) implements Progress {
+
+        @Override
+        public void up(String what, String detail) {
+            shown.up(what, detail);
+        }
+
+        @Override
+        public void notice(String sentence) {
+            if (Files.exists(DataDirectory.envFile(dir))) {
+                shown.notice(sentence);
+            }
+        }
+    }
+
+    /**
+     * Breaks a new cluster once it is healthy, or lets an old one come as far as it can. Returns
+     * false if it is stopped first.
+     */
+    boolean open(Stage stage, ReadyWait ready, Instant launched, Progress shown) {
+        CompletableFuture<Void> stop = stage.stop();
+        try {
+            // The jar or Java may have moved since the last start.
+            ShellPrograms.write(ChallengeFiles.programs(dir));
+        } catch (IOException e) {
+            throw new UserException("the shell's launchers can't be written: " + Sentence.of(e), e);
+        }
+        if (ChallengeFiles.isBuilt(dir)) {
+            stage.components().ready();
+            new Settling(ready, shown).await(launched, stop, stage.staticPods()::awaitMirrors);
+        } else if (ready.await(launched, stop, shown, ReadyWait.failWith(""))) {
+            stage.components().ready();
+            stage.staticPods().awaitMirrors(stop);
+            challenge.setup().run(stage, challenge.goals());
+            if (!stop.isDone()) {
+                ChallengeFiles.markBuilt(dir);
+            }
+        }
+        return !stop.isDone();
+    }
+
+    String introduction() {
+        return "this is the challenge %s, which is broken on purpose; `%s` shows the task"
+                .formatted(challenge.name(), command("start"));
+    }
+
+    @Override
+    public Task task() {
+        return new Task(
+                words(challenge.title()),
+                words(challenge.task()),
+                challenge.hints().stream()
+                        .limit(attempt.hintsUsed())
+                        .map(RunningChallenge::words)
+                        .toList(),
+                challenge.hints().size(),
+                ReadyText.setVariables(dir, ShellSyntax.current(), name()),
+                command("solution"),
+                command("start"));
+    }
+
+    private String command(String verb) {
+        ShellSyntax syntax = ShellSyntax.current();
+        return "%s challenge %s --data-dir %s"
+                .formatted(name().fromAnyFolder(syntax), verb, syntax.quoted(dir));
+    }
+
+    private static CommandName name() {
+        return CommandName.of(System.getenv());
+    }
+
+    @Override
+    public List<Goal> goals() {
+        // Until then, the set-up is unfinished, or a fault may not have shown again.
+        if (!Files.exists(DataDirectory.envFile(dir))) {
+            return List.of();
+        }
+        List<Goal> goals =
+                challenge.goals().evaluate(dir).stream()
+                        .map(goal -> new Goal(words(goal.text()), goal.met(), words(goal.reason())))
+                        .toList();
+        if (goals.stream().allMatch(Goal::met)) {
+            attempt.recordSolved();
+        }
+        return goals;
+    }
+
+    @Override
+    public void revealHints(int count) {
+        attempt.recordHints(count);
+    }
+
+    private static Words words(@Nullable Text text) {
+        return text == null ? Words.NONE : new Words(text.english(), text.chinese());
+    }
+}

@@ -1,0 +1,111 @@
+package io.jarnetes.launcher.up;
+
+import io.jarnetes.launcher.ComponentStatus;
+import io.jarnetes.launcher.Progress;
+import io.jarnetes.launcher.directory.MemberFile;
+import io.jarnetes.launcher.directory.MemberList;
+import io.jarnetes.launcher.timeout.ProgressTimeout;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+
+/**
+ * Finds the moment at which a cluster that is broken on purpose has come as far as it can. The
+ * start of a challenge ends then, because readiness may never come.
+ */
+final class Settling implements Progress {
+
+    private static final Duration POLL = Duration.ofMillis(50);
+
+    /** For the other components, if the one that is awaited is known to be down. */
+    private static final Duration BLOCKED_LIMIT = Duration.ofSeconds(1);
+
+    private static final Duration QUIET_LIMIT = Duration.ofSeconds(3);
+
+    /** Long enough for a few split votes. */
+    private static final Duration ELECTION_LIMIT = Duration.ofSeconds(8);
+
+    private static final String ETCD = "etcd";
+    private static final List<String> ORDER =
+            List.of(ETCD, "kube-apiserver", "kube-controller-manager", "kube-scheduler");
+
+    private final Set<String> passed = ConcurrentHashMap.newKeySet();
+    private final ReadyWait ready;
+    private final Progress shown;
+
+    Settling(ReadyWait ready, Progress shown) {
+        this.ready = ready;
+        this.shown = shown;
+    }
+
+    /**
+     * @param afterReady waits for more if the cluster becomes ready, until its argument completes
+     */
+    void await(
+            Instant launched,
+            CompletableFuture<Void> stop,
+            Consumer<CompletableFuture<Void>> afterReady) {
+        CompletableFuture<Void> over = stop.copy();
+        Thread.ofPlatform().name("settling").daemon().start(() -> watch(over));
+        try {
+            if (ready.await(launched, over, this, _ -> over.complete(null))) {
+                afterReady.accept(over);
+            }
+        } finally {
+            over.complete(null);
+        }
+    }
+
+    private void watch(CompletableFuture<Void> over) {
+        Map<Duration, ProgressTimeout> timeouts = new HashMap<>();
+        try {
+            while (!over.isDone()
+                    && !timeouts.computeIfAbsent(limit(), this::newTimeout).exhausted()) {
+                LockSupport.parkNanos(POLL.toNanos());
+            }
+        } finally {
+            over.complete(null);
+        }
+    }
+
+    private ProgressTimeout newTimeout(Duration limit) {
+        return new ProgressTimeout(
+                limit,
+                () -> passed.size() + StallWatch.loadedClasses() / StallWatch.CLASSES_OF_PROGRESS);
+    }
+
+    private Duration limit() {
+        String awaited =
+                ORDER.stream().filter(name -> !passed.contains(name)).findFirst().orElse("");
+        if (awaited.equals(ETCD)) {
+            return hasMajority() ? ELECTION_LIMIT : BLOCKED_LIMIT;
+        }
+        return awaited.isEmpty() || runs(awaited) ? QUIET_LIMIT : BLOCKED_LIMIT;
+    }
+
+    private boolean hasMajority() {
+        List<String> voters = ready.lines().voters();
+        return MemberList.isQuorum(
+                voters.stream().filter(this::runs).count(),
+                voters.size() + MemberFile.unstartedVoters(ready.directory().path()));
+    }
+
+    private boolean runs(String name) {
+        return ready.components().statuses().stream()
+                .filter(status -> status.name().equals(name) && status.restarts() == 0)
+                .anyMatch(status -> status.state() == ComponentStatus.State.RUNNING);
+    }
+
+    @Override
+    public void up(String what, String detail) {
+        passed.add(what);
+        shown.up(what, detail);
+    }
+}

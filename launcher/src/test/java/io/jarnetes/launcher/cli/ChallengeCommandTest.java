@@ -1,0 +1,215 @@
+package io.jarnetes.launcher.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.jarnetes.launcher.Commands;
+import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.challenge.Attempt;
+import io.jarnetes.launcher.challenge.Summary;
+import io.jarnetes.launcher.challenge.format.Folder;
+import io.jarnetes.launcher.directory.ChallengeFiles;
+import io.jarnetes.launcher.directory.DataDirectory;
+import io.jarnetes.launcher.text.CommandName;
+import io.jarnetes.os.UserShell;
+import io.jarnetes.tests.support.Eventually;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the commands do while no cluster runs. */
+class ChallengeCommandTest {
+
+    private static final Map<String, String> FILES =
+            Map.of(
+                    "challenge.yaml",
+                    """
+                    topic: etcd
+                    level: 2
+                    setup: [{put: {key: /a, value: b}}]
+                    goals: [{text: It is gone., checks: [{key: {name: /a, absent: true}}]}]
+                    """,
+                    "task.md",
+                    "# A title\n\nA story.\n",
+                    "hints.md",
+                    "## 1\n\nFirst.\n\n## 2\n\nSecond.\n\n## 3\n\nThird.\n",
+                    "solution.md",
+                    "The cause.\n\n```sh\njarnetes etcdctl del /a\n```\n");
+
+    @TempDir Path home;
+    private final Map<String, String> env = new HashMap<>(Map.of("LANG", "C"));
+
+    @BeforeEach
+    void chooseTheFolder() {
+        env.put("JARNETES_CHALLENGES_DIR", home.resolve("jarnetes-challenges").toString());
+    }
+
+    private Commands.Result run(String... words) throws Exception {
+        return Commands.run(new ChallengeCommand(), env, words);
+    }
+
+    /** A stopped challenge whose teacher's folder is gone. */
+    private Path started(String name) throws IOException {
+        Path dir = home.resolve("jarnetes-challenges", name);
+        Folder folder = Folder.of(name, FILES);
+        Attempt.begin(dir, Summary.read(folder), home.resolve(name).toString());
+        Files.write(ChallengeFiles.definition(dir), folder.zip());
+        ChallengeFiles.markBuilt(dir);
+        return dir;
+    }
+
+    private String teachersFolder(String name) throws IOException {
+        Path folder = Files.createDirectories(home.resolve(name));
+        for (var file : FILES.entrySet()) {
+            Files.writeString(folder.resolve(file.getKey()), file.getValue());
+        }
+        return folder.toString();
+    }
+
+    @Test
+    void hintsComeOneByOneAndThenAllAgain() throws Exception {
+        Path dir = started("mine");
+        assertThat(run("hint").output()).isEqualTo("mine: A title\n\nHint 1 of 3:\nFirst.\n");
+        // The console's button does this.
+        Attempt.current(dir).orElseThrow().recordHints(2);
+        assertThat(run("hint", "mine", "--lang=zh-TW").output())
+                .contains("提示 3", "Third.")
+                .doesNotContain("Second.");
+        assertThat(run("hint").output()).containsSubsequence("First.", "Second.", "Third.");
+    }
+
+    @Test
+    void theListShowsTheHelpThatWasTaken() throws Exception {
+        Path dir = started("mine");
+        run("hint");
+        env.put(CommandName.VARIABLE, "/opt/run");
+        assertThat(run("solution").output()).endsWith("The cause.\n\n  /opt/run etcdctl del /a\n");
+        assertThat(run("solution", "--commands").output()).isEqualTo("jarnetes etcdctl del /a\n");
+        assertThat(run("list").output())
+                .containsPattern("mine +etcd +2 +started +1\\+solution +A title");
+        assertThat(run("list", "-o", "name").output())
+                .startsWith("first-day\n")
+                .endsWith("\nmine\n");
+        Attempt.current(dir).orElseThrow().recordSolved();
+        env.remove("JARNETES_CHALLENGES_DIR");
+        assertThat(run("list", "-o", "json", "--data-dir=" + dir).output())
+                .containsSubsequence("\"new\"", "\"mine\"", "\"solved\"", "\"hintsUsed\" : 1");
+    }
+
+    @Test
+    void aConnectedShellFindsItsChallengeWhileItRunsAndElseTheLastOne() throws Exception {
+        Path first = started("first");
+        Instant then = Attempt.current(first).orElseThrow().started();
+        Eventually.until(
+                "the clock has moved", () -> System.currentTimeMillis() > then.toEpochMilli());
+        started("second");
+        env.remove("JARNETES_CHALLENGES_DIR");
+        env.put(DataDirectory.VARIABLE, first.toString());
+        assertThat(run("hint").output()).startsWith("second:");
+        try (DataDirectory _ = DataDirectory.open(first)) {
+            assertThat(run("hint").output()).startsWith("first:");
+            assertThat(run("hint", "second").output()).startsWith("second:");
+        }
+    }
+
+    @Test
+    void aCheckThatCannotBeMadeExitsWithTwo() throws Exception {
+        assertCannotCheck("no challenge has been started", "check");
+        Path dir = started("mine");
+        assertCannotCheck("isn't running; continue it with", "check");
+        assertCannotCheck("first-day hasn't been started", "check", "first-day");
+        assertCannotCheck("holds the challenge mine", "check", "other", "--data-dir=" + dir);
+        assertCannotCheck("unknown flag", "check", "--what");
+        assertCannotCheck("no use for --commands", "check", "--commands");
+        assertCannotCheck("must be a duration", "--wait=soon", "check");
+        assertCannotCheck("must be one of text, json", "check", "-o", "name");
+        assertCannotCheck("must be en or zh-TW", "check", "--lang=fr");
+    }
+
+    private void assertCannotCheck(String message, String... words) throws Exception {
+        Commands.Result result = run(words);
+        assertThat(result.output()).contains(message);
+        assertThat(result.status()).isEqualTo(2);
+    }
+
+    @Test
+    void otherFoldersAndClustersAreLeftAlone() throws Exception {
+        String folder = teachersFolder("new");
+        for (String name : List.of("jarnetes.properties", "logs/mine.txt", "challenge/task.md")) {
+            Path dir = Files.createTempDirectory(home, "other");
+            Files.createDirectories(dir.resolve(name).resolveSibling(""));
+            Path file = Files.writeString(dir.resolve(name), "kept");
+            env.put(DataDirectory.VARIABLE, dir.toString());
+            for (String verb : List.of("start", "reset")) {
+                assertThatThrownBy(() -> run(verb, folder, "--data-dir=" + dir))
+                        .hasMessageEndingWith("choose another --data-dir");
+            }
+            assertThatThrownBy(() -> run("stop", "--data-dir=" + dir))
+                    .hasMessageEndingWith("holds no challenge");
+            assertThatThrownBy(() -> run("reset")).hasMessageStartingWith("no challenge");
+            assertThat(file).hasContent("kept");
+            assertThat(dir.toFile().list()).hasSize(1);
+        }
+    }
+
+    @Test
+    void aStudentsWorkSurvivesMistakes() throws Exception {
+        Path dir = started("mine");
+        assertThatThrownBy(() -> run("start", teachersFolder("new"), "--data-dir=" + dir))
+                .hasMessageContainingAll("holds another challenge", "`jarnetes challenge reset ");
+        assertThatThrownBy(() ->
+                        run(
+                                "reset",
+                                teachersFolder("jarnetes-challenges/mine/in"),
+                                "--data-dir=" + dir))
+                .hasMessageContaining("is inside the data directory");
+        assertThatThrownBy(() -> run("reset", "")).hasMessageContaining("has no use for");
+        Files.writeString(Path.of(teachersFolder("mine"), "challenge.yaml"), "level: [");
+        assertThatThrownBy(() -> run("reset")).hasMessageContaining("challenge.yaml:1");
+        assertThatThrownBy(() -> Commands.run(new UpCommand(), "--temporary", "--data-dir=" + dir))
+                .hasMessageContaining("holds a challenge");
+        assertThat(ChallengeFiles.isBuilt(dir)).isTrue();
+    }
+
+    @Test
+    @EnabledOnOs({OS.LINUX, OS.MAC})
+    void removingTheClusterKeepsProgressAndPortsAndFollowsNoLink() throws Exception {
+        Path dir = started("mine");
+        Attempt.current(dir).orElseThrow().recordSolved();
+        Path outside = Path.of(teachersFolder("outside"));
+        Files.createSymbolicLink(dir.resolve("logs"), outside);
+        Files.createSymbolicLink(
+                Files.createDirectory(dir.resolve("pki")).resolve("etcd"), outside);
+        Files.writeString(dir.resolve("jarnetes.properties"), "apiserver-port=12345");
+
+        ChallengeFiles.removeCluster(dir);
+
+        assertThat(dir.toFile().list()).containsOnly("challenge", "jarnetes.lock");
+        assertThat(outside.toFile().list()).hasSize(FILES.size());
+        assertThat(ChallengeFiles.isBuilt(dir)).isFalse();
+        assertThat(ChallengeFiles.lastStart(dir).map(UpOptions::apiserverPort)).contains(12345);
+        assertThat(Attempt.current(dir).map(Attempt::isSolved)).contains(true);
+    }
+
+    @Test
+    @EnabledOnOs({OS.LINUX, OS.MAC})
+    void everyShellGetsTheLaunchers() throws Exception {
+        Path dir = started("mine");
+        assertThat(EnvCommand.translated("", dir, UserShell.FISH))
+                .endsWith("set -gx PATH $JARNETES_DATA_DIR/challenge/bin $PATH\n");
+        assertThat(EnvCommand.translated("", dir, UserShell.POWERSHELL))
+                .contains("$env:PATH = \"$env:JARNETES_DATA_DIR/challenge/bin\" + ");
+        assertThat(EnvCommand.translated("", dir, UserShell.CMD))
+                .contains("set \"ETCDCTL_USER=\"\r\n", "set \"PATH=%JARNETES_DATA_DIR%\\challenge")
+                .endsWith("bin;%PATH%\"\r\n");
+    }
+}

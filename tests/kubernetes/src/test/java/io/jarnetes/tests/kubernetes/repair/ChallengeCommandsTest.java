@@ -1,0 +1,146 @@
+package io.jarnetes.tests.kubernetes.repair;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.JavaCommand;
+import io.jarnetes.tests.support.Sample;
+import io.jarnetes.tests.support.Tools;
+import io.jarnetes.text.Shell;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A student's commands on a teacher's challenge, from a shell that knows another cluster. */
+@Tag("kubernetes")
+class ChallengeCommandsTest {
+
+    private static final String DEFINITION =
+            """
+            topic: etcd
+            level: 1
+            cluster: {members: 1, nodes: 1}
+            setup:
+              - put: {key: /a, value: b}
+              - %s
+            goals: [{text: The key is gone., checks: [{key: {name: /a, absent: true}}]}]
+            """;
+
+    private static final String DIR = "jarnetes-challenges/mine";
+
+    /** The variables of the first start, which must go on working, and another current folder. */
+    private static final String CONNECTED = ". ./first.env; cd other; ";
+
+    private static final String START = "challenge start mine --ephemeral-ports";
+
+    @TempDir Path home;
+
+    @TestFactory
+    Stream<DynamicTest> journeys() {
+        return Sample.of(
+                "challenge commands",
+                1,
+                Stream.of(
+                        journey("continues after a kill", this::continuesAfterAKill),
+                        journey("starts once and resets", this::startsOnceAndResets),
+                        journey("rebuilds after an interruption", this::rebuilds)));
+    }
+
+    private DynamicTest journey(String name, Runnable steps) {
+        return DynamicTest.dynamicTest(
+                name,
+                () -> {
+                    type("rm -rf mine jarnetes-challenges; mkdir -p mine other");
+                    write("task.md", "# A title\n\nA story.\n");
+                    write("hints.md", "## 1\n\nOne.\n\n## 2\n\nTwo.\n\n## 3\n\nThree.\n");
+                    write("solution.md", "The cause.\n\n```sh\netcdctl del /a\n```\n");
+                    try {
+                        steps.run();
+                        assertThat(home.resolve("other")).isEmptyDirectory();
+                    } finally {
+                        type("challenge stop || true");
+                    }
+                });
+    }
+
+    private void continuesAfterAKill() {
+        write("challenge.yaml", DEFINITION.formatted("stop: etcd-1"));
+        assertThat(type(START))
+                .containsSubsequence(
+                        "mine: A title", "A story.", "The key is gone.", ".env", "Console:")
+                .doesNotContain("etcd-1");
+        type("cp %s/jarnetes.env first.env; rm -r mine".formatted(DIR));
+        type("read -r pid _ < %s/jarnetes.holder; kill -9 $pid".formatted(DIR));
+        Eventually.until(
+                "it has ended",
+                () -> type("challenge check 2>&1 || true").contains("isn't running"));
+
+        assertThat(type(CONNECTED + "jarnetes challenge start")).contains("as you left it");
+        assertThat(type("challenge check || echo $?")).contains("not met").endsWith("\n1\n");
+        type(CONNECTED + "jarnetes member start etcd-1; until etcdctl del /a; do :; done");
+        assertThat(type(CONNECTED + "jarnetes challenge check --wait=5m"))
+                .contains("Solved", "start first-day");
+    }
+
+    private void startsOnceAndResets() {
+        write("challenge.yaml", DEFINITION.formatted("put: {key: /b, value: old}"));
+        type(START + " & " + START + "; wait $!");
+        String ca = type("cp %1$s/jarnetes.env first.env; cat %1$s/pki/ca.crt".formatted(DIR));
+        type(CONNECTED + "jarnetes challenge solution --commands | sh -e");
+        assertThat(type("challenge check --wait=5m -o json")).contains("\"solved\" : true");
+
+        write("challenge.yaml", DEFINITION.formatted("put: {key: /b, value: new}"));
+        assertThat(type(CONNECTED + "jarnetes challenge reset; etcdctl get /a /c"))
+                .endsWith("/a\nb\n/b\nnew\n");
+        assertThat(type("cat " + DIR + "/pki/ca.crt")).isNotEqualTo(ca);
+        assertThat(type("challenge list")).containsPattern("mine .* solved,running");
+    }
+
+    private void rebuilds() {
+        write("challenge.yaml", DEFINITION.formatted("wait: {exists: {object: configmap/never}}"));
+        String interrupt =
+                """
+                %s %s &
+                until [ -f %s/challenge/baseline.json ]; do kill -0 $!; sleep 0.1; done
+                kill $!; wait $! || echo $?
+                """;
+        assertThat(type(interrupt.formatted(jarnetes(), START, DIR)))
+                .contains("interrupted")
+                .endsWith("\n1\n");
+        assertThat(type("challenge check || echo $?")).contains("isn't running").endsWith("\n2\n");
+
+        write("challenge.yaml", DEFINITION.formatted("put: {key: /b, value: new}"));
+        assertThat(type("challenge start; . " + DIR + "/jarnetes.env; etcdctl get /b"))
+                .endsWith("/b\nnew\n");
+    }
+
+    private void write(String name, String text) {
+        type("printf %%s %s > mine/%s".formatted(Shell.quoted(text), name));
+    }
+
+    private static String jarnetes() {
+        return Shell.line(JavaCommand.of(List.of(), "io.jarnetes.Main"));
+    }
+
+    private String type(String commands) {
+        Map<String, String> variables =
+                Map.of(
+                        "LC_ALL",
+                        "C.UTF-8",
+                        "JARNETES_DATA_DIR",
+                        home.resolve("other").toString(),
+                        "KUBECONFIG",
+                        home.resolve("other/config").toString(),
+                        "ETCDCTL_USER",
+                        "other:password");
+        String begin =
+                "set -e; cd %s; challenge() { %s challenge \"$@\"; }\n"
+                        .formatted(Shell.quoted(home.toString()), jarnetes());
+        return Tools.of(variables).patient().ok(Tools.PATIENT_ETCDCTL + begin + commands);
+    }
+}
