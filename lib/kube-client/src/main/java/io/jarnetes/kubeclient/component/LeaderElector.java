@@ -13,6 +13,8 @@ import io.jarnetes.kubemodel.objects.Lease;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -41,7 +43,8 @@ public final class LeaderElector {
             Duration renewDeadline,
             Duration retryPeriod) {}
 
-    private static final Duration UNREACHABLE_PERIOD = Duration.ofMillis(25);
+    private static final long MIN_PAUSE_MILLIS = 25;
+    private static final long MAX_PAUSE_MILLIS = 1000;
 
     /**
      * For this long after the start an unreachable API server isn't reported, because it may still
@@ -60,7 +63,7 @@ public final class LeaderElector {
     private final Clock monotonic;
     private final Log log;
     private @Nullable Lease observed;
-    private @Nullable String failure;
+    private @Nullable ApiException failure;
     private Instant observedAt = Instant.EPOCH;
     private Instant overloadedUntil = Instant.MIN;
     private @Nullable Instant leadsUntil;
@@ -93,8 +96,8 @@ public final class LeaderElector {
     public void acquire(Runnable reached) throws InterruptedException {
         String lock = settings.namespace() + "/" + settings.name();
         log.info("attempting to acquire leader lease " + lock + "...");
-        Instant silentUntil = monotonic.instant().plus(PATIENCE);
-        boolean logged = false;
+        Instant began = monotonic.instant();
+        Set<Integer> loggedCodes = new HashSet<>();
         boolean announced = false;
         while (true) {
             boolean held = tryOnce();
@@ -105,15 +108,24 @@ public final class LeaderElector {
             if (held) {
                 break;
             }
-            if (!logged && failure != null && monotonic.instant().isAfter(silentUntil)) {
-                log.error("error retrieving resource lock " + lock + ": " + failure);
-                logged = true;
+            Duration waited = Duration.between(began, monotonic.instant());
+            ApiException error = failure;
+            // A server that was unreachable may refuse us once it is back, so each kind is logged.
+            if (error != null && waited.compareTo(PATIENCE) > 0 && loggedCodes.add(error.code())) {
+                log.error("error retrieving resource lock " + lock + ": " + error.getMessage());
             }
-            // While somebody else holds the lease, it is checked rarely; a server that is still
-            // starting is asked again soon.
-            Thread.sleep(observed == null ? UNREACHABLE_PERIOD : settings.retryPeriod());
+            Thread.sleep(observed == null ? pauseAfter(waited) : settings.retryPeriod());
         }
         log.info("successfully acquired lease " + lock);
+    }
+
+    /**
+     * The pause while the lease can't be read. A server that is still starting is asked again soon,
+     * and one that stays broken less and less often.
+     */
+    static Duration pauseAfter(Duration waited) {
+        return Duration.ofMillis(
+                Math.clamp(waited.toMillis() / 200, MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS));
     }
 
     /**
@@ -202,8 +214,8 @@ public final class LeaderElector {
             if (e.conflict()) {
                 observed = null;
             }
-            failure = e.getMessage();
-            log.debug("Error retrieving or renewing the lease", "err", failure);
+            failure = e;
+            log.debug("Error retrieving or renewing the lease", "err", e.getMessage());
             return false;
         }
     }

@@ -158,6 +158,31 @@ class LeaderElectorTest {
                 .containsOnlyOnce("error retrieving resource lock kube-system/lock: ");
     }
 
+    @Test
+    void refusalIsLoggedAfterAnotherError() throws Exception {
+        AtomicInteger tries = new AtomicInteger();
+        server.refuse(ask -> {
+            monotonic.advance(Duration.ofSeconds(3));
+            return switch (tries.incrementAndGet()) {
+                case 1, 2, 3 -> ApiException.of(504, Json.of("message", "timed out"));
+                case 4, 5 -> ApiException.of(403, Json.of("message", "forbidden"));
+                default -> null;
+            };
+        });
+        ByteArrayOutputStream said = new ByteArrayOutputStream();
+        elector("first", new KlogLog(said, false, 0, "test")).acquire();
+        assertThat(said.toString(UTF_8))
+                .containsOnlyOnce("timed out")
+                .containsOnlyOnce("forbidden");
+    }
+
+    @Test
+    void serverThatStaysBrokenIsAskedLessOften() {
+        assertThat(LeaderElector.pauseAfter(Duration.ofSeconds(5))).hasMillis(25);
+        assertThat(LeaderElector.pauseAfter(Duration.ofMinutes(1))).hasMillis(300);
+        assertThat(LeaderElector.pauseAfter(Duration.ofDays(1))).hasMillis(1000);
+    }
+
     /** A request that was on its way when the process was stopped has timed out when it wakes. */
     @Test
     void aPauseDuringARenewalDoesNotCostTheLease() throws Exception {
