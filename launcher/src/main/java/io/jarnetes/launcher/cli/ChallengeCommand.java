@@ -61,7 +61,7 @@ public final class ChallengeCommand extends OwnCommand {
             flags.duration(
                     "wait",
                     Duration.ZERO,
-                    "For check: how long to wait until all goals are met, such as 30s.");
+                    "For check: how long to wait until all goals are met, such as 30s. For test: the same after the solution; 1m by default.");
     private final Flag<Boolean> commands =
             flags.bool(
                     "commands",
@@ -112,7 +112,7 @@ public final class ChallengeCommand extends OwnCommand {
             case "solution" -> student.solution(word, commands.get());
             case "stop" -> student.stop(word);
             case "test" -> {
-                return Trial.run(Catalog.resolve(word), invocation);
+                return Trial.run(Catalog.resolve(word), invocation, chosen(wait, Trial.USUAL_WAIT));
             }
             default -> {
                 return student.check(word, wait.get(), output.get().equals("json")) ? 0 : 1;
@@ -148,7 +148,7 @@ public final class ChallengeCommand extends OwnCommand {
                     case "check" -> List.of(dataDir, lang, output, wait);
                     case "solution" -> List.of(dataDir, lang, commands);
                     // A test always takes free ports.
-                    case "test" -> List.of(ephemeral);
+                    case "test" -> List.of(ephemeral, wait);
                     default -> List.of(dataDir, lang);
                 };
         for (Flag<?> flag : flags.all().all()) {

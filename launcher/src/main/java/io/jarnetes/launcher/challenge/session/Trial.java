@@ -21,6 +21,8 @@ import java.util.stream.Collectors;
 /** {@code challenge test}: plays a challenge on a temporary cluster, and prints each stage. */
 public final class Trial {
 
+    public static final Duration USUAL_WAIT = Duration.ofMinutes(1);
+
     private static final Duration COMMANDS_LIMIT = Duration.ofMinutes(5);
     private static final Duration POLL = Duration.ofMillis(400);
 
@@ -44,12 +46,6 @@ public final class Trial {
         this.watch =
                 new GoalWatch(
                         this::check, () -> LockSupport.parkNanos(POLL.toNanos()), System::nanoTime);
-    }
-
-    /** Gives the solution a minute to show its effect, and more on a busy machine. */
-    public static int run(Folder folder, Invocation invocation)
-            throws IOException, InterruptedException {
-        return run(folder, invocation, Duration.ofMinutes(1));
     }
 
     /**
