@@ -22,6 +22,7 @@ class GuideCoverageTest {
                     Guide.README,
                     Guide.RUNNING,
                     Guide.INSTALL,
+                    Guide.CHALLENGES,
                     Guide.FAULTS,
                     Guide.BACKUPS,
                     Guide.MEMBERS,

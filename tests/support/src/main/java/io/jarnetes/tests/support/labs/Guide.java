@@ -20,6 +20,7 @@ public record Guide(Path file) {
     public static final Guide INSTALL = new Guide(Checkout.path("docs/guide/install.md"));
     public static final Guide STATIC_PODS = new Guide(Checkout.path("docs/guide/static-pods.md"));
     public static final Guide MEMBERS = new Guide(Checkout.path("docs/guide/members.md"));
+    public static final Guide CHALLENGES = new Guide(Checkout.path("docs/guide/challenges.md"));
     public static final Guide FAULTS = new Guide(Checkout.path("docs/guide/faults.md"));
     public static final Guide BACKUPS = new Guide(Checkout.path("docs/guide/backups.md"));
     public static final Guide TROUBLESHOOTING =
