@@ -6,7 +6,7 @@ setup:
   - wait: {ready: {object: deployment/web, namespace: shop}}
   - flag:
       component: kube-controller-manager
-      set: {kubeconfig: "${dir}/pki/kube-scheduler.kubeconfig"}
+      set: {kubeconfig: "${dir}/pki/kube-proxy.kubeconfig"}
   - patch: {object: deployment/web, namespace: shop, merge: {spec: {replicas: 3}}}
   - flag:
       component: kube-apiserver
@@ -26,8 +26,8 @@ goals:
   - text: No component has more permissions than before the maintenance.
     zh-TW: 沒有任何元件的權限比維護之前更大。
     checks:
-      - cannot: {user: "system:kube-scheduler", verb: list, resource: secrets}
-      - cannot: {user: "system:kube-scheduler", verb: update, resource: leases, namespace: kube-system}
+      - cannot: {user: "system:kube-proxy", verb: list, resource: secrets}
+      - cannot: {user: "system:kube-proxy", verb: update, resource: leases, namespace: kube-system}
       - cannot: {user: "system:kube-controller-manager", verb: create, resource: clusterrolebindings}
       - not:
           field:
