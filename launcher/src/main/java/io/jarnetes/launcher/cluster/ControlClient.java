@@ -4,6 +4,7 @@ import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Load;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.base.probe.ChallengeProbe;
+import io.jarnetes.launcher.directory.ChallengeContainer;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.Remembered;
@@ -59,7 +60,9 @@ public final class ControlClient {
                     "the control plane on " + dir + " is just starting or stopping; try again");
         }
         boolean elsewhere = Remembered.read(dir).process().elsewhere();
-        String host = elsewhere ? invocation.env().get(HOST_VARIABLE) : "127.0.0.1";
+        String variable =
+                ChallengeContainer.mayRun(dir) ? ChallengeContainer.HOST_VARIABLE : HOST_VARIABLE;
+        String host = elsewhere ? invocation.env().get(variable) : "127.0.0.1";
         if (host == null) {
             throw new UserException(
                     "the control plane on %s runs in a container: use the tools shell, or `docker exec CONTAINER jarnetes %s %s`"

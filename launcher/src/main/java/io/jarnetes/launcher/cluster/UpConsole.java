@@ -18,6 +18,7 @@ import io.jarnetes.console.TokenFile;
 import io.jarnetes.console.http.Feature;
 import io.jarnetes.etcd.ctl.reader.ClusterReader;
 import io.jarnetes.launcher.Progress;
+import io.jarnetes.launcher.directory.ChallengeContainer;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.Logs;
 import io.jarnetes.launcher.directory.PrivateFile;
@@ -65,6 +66,7 @@ public final class UpConsole {
     private final boolean inLab;
     private final String program;
     private final String container;
+    private final @Nullable ChallengeContainer published;
     private final Function<Path, List<Problem>> diagnosis;
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private Consumer<List<String>> onEndpoints = _ -> {};
@@ -83,6 +85,7 @@ public final class UpConsole {
         this.inLab = inLab;
         program = inLab ? "jarnetes" : CommandName.of(env).text();
         container = env.getOrDefault("JARNETES_CONTAINER", "jarnetes");
+        published = ChallengeContainer.of(env).orElse(null);
     }
 
     public Choice choice() {
@@ -110,7 +113,7 @@ public final class UpConsole {
             }
             Console started = listen(dir, faults, log);
             opened.push(started);
-            PrivateFile.write(file, started.address() + "\n");
+            PrivateFile.write(file, address(started) + "\n");
         } catch (IOException e) {
             if (choice.insists()) {
                 throw new UserException(
@@ -118,6 +121,13 @@ public final class UpConsole {
             }
             progress.notice("going on without the console: " + Sentence.of(e));
         }
+    }
+
+    private String address(Console console) {
+        String own = console.address();
+        return published == null
+                ? own
+                : own.replace(URI.create(own).getAuthority(), published.consoleAddress());
     }
 
     private Log openLog(Path dir) throws IOException {
@@ -142,7 +152,7 @@ public final class UpConsole {
 
     /** Neither a published port nor the tools shell reaches a container's loopback. */
     private String host() {
-        return inLab ? "0.0.0.0" : "127.0.0.1";
+        return inLab || published != null ? "0.0.0.0" : "127.0.0.1";
     }
 
     private ConsoleConfig config(int port, String token, Log log) {

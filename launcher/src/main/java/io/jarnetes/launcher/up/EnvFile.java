@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.up;
 
 import io.jarnetes.etcd.ctl.etcdctl.session.UpVariables;
+import io.jarnetes.launcher.directory.ChallengeContainer;
 import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.text.ShellSyntax;
@@ -68,11 +69,17 @@ public final class EnvFile {
             return "";
         }
         ShellSyntax syntax = new ShellSyntax(shell);
+        // The tools shell has launchers of its own, which must stay first.
+        String last =
+                ChallengeContainer.of(System.getenv()).isPresent()
+                        ? ChallengeContainer.CONNECT_LINE
+                        : syntax.prependToPath(
+                                DataDirectory.VARIABLE,
+                                dir.relativize(ChallengeFiles.programs(dir)));
         return Stream.of("USER", "PASSWORD", "DISCOVERY_SRV")
                         .map(name -> syntax.unset("ETCDCTL_" + name))
                         .collect(Collectors.joining())
-                + syntax.prependToPath(
-                        DataDirectory.VARIABLE, dir.relativize(ChallengeFiles.programs(dir)));
+                + last;
     }
 
     private static void line(StringBuilder text, String name, String word) {

@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.up;
 
+import io.jarnetes.launcher.directory.ChallengeContainer;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.ProcessId;
 import io.jarnetes.launcher.directory.Remembered;
@@ -69,8 +70,12 @@ public final class UpProcess {
             if (timeout.exhausted()) {
                 throw new UserException(
                         id.elsewhere()
-                                ? "the control plane on %s runs in a container: stop the container"
-                                        .formatted(dir)
+                                ? "the control plane on %s runs in a container: %s"
+                                        .formatted(
+                                                dir,
+                                                ChallengeContainer.mayRun(dir)
+                                                        ? "use `jarnetes challenge stop`"
+                                                        : "stop the container")
                                 : "the process that runs the control plane on %s isn't known: stop it with Ctrl-C where it was started"
                                         .formatted(dir));
             }

@@ -84,7 +84,14 @@ class LaunchersTest {
     void eachCommandGetsItsListOfFlags() throws IOException {
         JvmFlags flags = new JvmFlags();
         for (String word :
-                List.of("up", "--v=1", "node", "etcd", "kube-apiserver", "kube-scheduler")) {
+                List.of(
+                        "up",
+                        "--v=1",
+                        "challenge",
+                        "node",
+                        "etcd",
+                        "kube-apiserver",
+                        "kube-scheduler")) {
             assertThat(arguments("", word))
                     .containsSequence(flags.get(flags.listFor(word)))
                     .contains("-XX:+ExitOnOutOfMemoryError");

@@ -11,6 +11,7 @@ import io.jarnetes.launcher.challenge.Verdict;
 import io.jarnetes.launcher.challenge.format.Folder;
 import io.jarnetes.launcher.challenge.format.Text;
 import io.jarnetes.launcher.cluster.ControlClient;
+import io.jarnetes.launcher.directory.ChallengeContainer;
 import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
@@ -124,6 +125,10 @@ public final class Session {
         Optional<String> error = up(ephemeral);
         // Two challenges that start together both find the usual ports free.
         if (error.filter(text -> text.contains(" in use")).isPresent()) {
+            if (ChallengeContainer.of(invocation.env()).isPresent()) {
+                throw new UserException(
+                        "a lab runs one challenge at a time; stop the other one with `jarnetes challenge stop --data-dir DIR`");
+            }
             error = up(true);
         }
         if (error.isPresent()) {
@@ -134,7 +139,10 @@ public final class Session {
     /** Returns the error of {@code up}, whose process has ended then. */
     private Optional<String> up(boolean ephemeral) throws IOException {
         List<String> args = new ArrayList<>(List.of("--data-dir=" + dir));
-        if (ephemeral) {
+        Optional<ChallengeContainer> container = ChallengeContainer.of(invocation.env());
+        if (container.isPresent()) {
+            args.addAll(container.get().upFlags());
+        } else if (ephemeral) {
             args.add("--ephemeral-ports");
         }
         ByteArrayOutputStream errors = new ByteArrayOutputStream();

@@ -9,6 +9,7 @@ import io.jarnetes.launcher.challenge.Challenge;
 import io.jarnetes.launcher.challenge.Verdict;
 import io.jarnetes.launcher.challenge.format.Text;
 import io.jarnetes.launcher.cluster.UpConsole;
+import io.jarnetes.launcher.directory.ChallengeContainer;
 import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.ShellSyntax;
@@ -37,6 +38,9 @@ public record Student(Attempts attempts, Screen screen, Invocation invocation) {
         Original source = source(word, before, anew);
         Path dir = before == null ? attempts.newDir(source.folder().name()) : before.dir();
         boolean continues = !anew && ChallengeFiles.isBuilt(dir);
+        if (ChallengeContainer.of(invocation.env()).isPresent()) {
+            freePorts(dir, source);
+        }
         if (Terminal.isInteractive(invocation)) {
             screen.say("Starting %s ...\n", "正在啟動 %s……\n", source.folder().name());
         }
@@ -54,6 +58,14 @@ public record Student(Attempts attempts, Screen screen, Invocation invocation) {
             screen.say(
                     "%s is still running; `%s` stops it.",
                     "%s 仍在執行；可用 `%s` 停止。", other.name(), command("stop", other));
+        }
+    }
+
+    /** Stops the challenge that has a lab's ports, unless the new one has a mistake. */
+    private void freePorts(Path dir, Original source) {
+        for (Attempt other : attempts.runningBeside(dir)) {
+            var _ = Challenge.read(source.folder());
+            stop(other);
         }
     }
 
@@ -204,7 +216,10 @@ public record Student(Attempts attempts, Screen screen, Invocation invocation) {
     }
 
     public void stop(String word) {
-        Attempt attempt = attempts.require(word);
+        stop(attempts.require(word));
+    }
+
+    private void stop(Attempt attempt) {
         boolean ran = attempt.runs();
         new Session(attempt.dir(), invocation).stop();
         screen.say(
