@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 record GuideBlock(String fence, String text) {
 
     private static final Pattern BLOCK =
-            Pattern.compile("(?ms)^([ >]*(```|~~~)\\V*)\\R(.*?)^[ >]*\\2");
+            Pattern.compile("(?ms)^([ >]*(```++|~~~)\\V*)\\R(.*?)^[ >]*\\2");
     private static final Pattern FILE_NAME = Pattern.compile("\\A# (\\S+)\\R");
 
     static List<GuideBlock> of(Guide guide) throws IOException {
@@ -29,8 +29,14 @@ record GuideBlock(String fence, String text) {
         return fence.equals("```" + language);
     }
 
-    /** A YAML file that the reader saves has its name in a comment on the first line. */
+    /**
+     * A YAML file that the reader saves has its name in a comment on the first line, and a Markdown
+     * file after the language.
+     */
     Optional<String> fileName() {
+        if (fence.matches("`+markdown \\S+")) {
+            return Optional.of(fence.substring(fence.indexOf(' ') + 1));
+        }
         return is("yaml")
                 ? FILE_NAME.matcher(text).results().map(name -> name.group(1)).findFirst()
                 : Optional.empty();

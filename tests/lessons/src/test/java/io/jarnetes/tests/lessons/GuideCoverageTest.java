@@ -23,6 +23,7 @@ class GuideCoverageTest {
                     Guide.RUNNING,
                     Guide.INSTALL,
                     Guide.CHALLENGES,
+                    Guide.WRITING_CHALLENGES,
                     Guide.FAULTS,
                     Guide.BACKUPS,
                     Guide.MEMBERS,
@@ -81,7 +82,12 @@ class GuideCoverageTest {
         List<Lesson.Step> steps = Lesson.read(guide.file()).steps();
         String typed = String.join("\n", steps.stream().map(Lesson.Step::command).toList());
         blocks.removeIf(block -> block.is("console") || block.is("mermaid"));
-        blocks.removeIf(block -> block.fileName().filter(typed::contains).isPresent());
+        // A command that names a folder uses the files in it.
+        blocks.removeIf(block ->
+                block.fileName()
+                        .map(name -> name.replaceFirst("/.*", ""))
+                        .filter(typed::contains)
+                        .isPresent());
         blocks.removeIf(block -> TESTED_ELSEWHERE.containsKey(block.text().strip()));
         if (guide.equals(Guide.README)) {
             // ReadmeTest compiles and runs the first Java block.

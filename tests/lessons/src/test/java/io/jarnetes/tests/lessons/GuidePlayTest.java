@@ -110,7 +110,9 @@ class GuidePlayTest {
             throws IOException {
         for (GuideBlock block : GuideBlock.of(guide)) {
             if (block.fileName().isPresent()) {
-                Files.writeString(home.resolve(block.fileName().get()), block.text());
+                Path file = home.resolve(block.fileName().get());
+                Files.createDirectories(file.resolveSibling(""));
+                Files.writeString(file, block.text());
             }
         }
         List<String> commands = new ArrayList<>();

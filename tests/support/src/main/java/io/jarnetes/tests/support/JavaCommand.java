@@ -21,6 +21,13 @@ public final class JavaCommand {
                 .orElseGet(() -> fromClassPath(flags, mainClass));
     }
 
+    /** Runs the jar of the {@link Bundle} if there is one, and else the one that Maven built. */
+    public static List<String> ofJar(List<String> flags) {
+        List<String> built = java(Path.of(System.getProperty("java.home")), flags);
+        built.addAll(List.of("-jar", Checkout.path("launcher/target/jarnetes.jar").toString()));
+        return Bundle.find().map(bundle -> fromBundle(bundle, flags)).orElse(built);
+    }
+
     /** Runs a class of the tests' class path, with these flags of the JVM. */
     public static List<String> fromClassPath(List<String> flags, String mainClass) {
         List<String> command = java(Path.of(System.getProperty("java.home")), flags);

@@ -17,6 +17,8 @@ public record Guide(Path file) {
 
     public static final Guide README = new Guide(Checkout.path("README.md"));
     public static final Guide RUNNING = new Guide(Checkout.path("docs/guide/running.md"));
+    public static final Guide WRITING_CHALLENGES =
+            new Guide(Checkout.path("docs/guide/writing-challenges.md"));
     public static final Guide INSTALL = new Guide(Checkout.path("docs/guide/install.md"));
     public static final Guide STATIC_PODS = new Guide(Checkout.path("docs/guide/static-pods.md"));
     public static final Guide MEMBERS = new Guide(Checkout.path("docs/guide/members.md"));
