@@ -3,6 +3,7 @@ package io.jarnetes.launcher.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.base.FreePorts;
 import io.jarnetes.launcher.Commands;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.challenge.Attempt;
@@ -11,9 +12,11 @@ import io.jarnetes.launcher.challenge.format.Folder;
 import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.text.CommandName;
+import io.jarnetes.launcher.up.ChallengeOptions;
 import io.jarnetes.os.UserShell;
 import io.jarnetes.tests.support.Eventually;
 import java.io.IOException;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -117,7 +120,9 @@ class ChallengeCommandTest {
         assertThat(run("hint").output()).startsWith("second:");
         try (DataDirectory _ = DataDirectory.open(first)) {
             assertThat(run("hint").output()).startsWith("first:");
-            assertThat(run("hint", "second").output()).startsWith("second:");
+            assertThat(run("stop", "second").output())
+                    .startsWith("second isn't running")
+                    .contains("first is still running");
         }
     }
 
@@ -162,6 +167,19 @@ class ChallengeCommandTest {
     }
 
     @Test
+    void oneTakenPortRulesOutAllOfTheLastStart() throws Exception {
+        Path dir = started("mine");
+        try (ServerSocket taken = FreePorts.hold()) {
+            Files.writeString(
+                    dir.resolve("jarnetes.properties"),
+                    "apiserver-port=%s\nscheduler-port=12345".formatted(taken.getLocalPort()));
+            UpOptions options =
+                    ChallengeOptions.prepare(UpOptions.ephemeral(dir), new OwnFlags().all());
+            assertThat(List.of(options.apiserverPort(), options.schedulerPort())).containsOnly(0);
+        }
+    }
+
+    @Test
     void aStudentsWorkSurvivesMistakes() throws Exception {
         Path dir = started("mine");
         assertThatThrownBy(() -> run("start", teachersFolder("new"), "--data-dir=" + dir))
@@ -172,6 +190,10 @@ class ChallengeCommandTest {
                                 teachersFolder("jarnetes-challenges/mine/in"),
                                 "--data-dir=" + dir))
                 .hasMessageContaining("is inside the data directory");
+        Path namesake = Path.of(teachersFolder("other/mine"));
+        Files.writeString(namesake.resolve("task.md"), "# Another title\n\nA story.\n");
+        assertThatThrownBy(() -> run("reset", namesake.toString()))
+                .hasMessageContaining("holds another challenge");
         assertThatThrownBy(() -> run("reset", "")).hasMessageContaining("has no use for");
         Files.writeString(Path.of(teachersFolder("mine"), "challenge.yaml"), "level: [");
         assertThatThrownBy(() -> run("reset")).hasMessageContaining("challenge.yaml:1");

@@ -122,6 +122,10 @@ public final class Attempts {
                 .formatted(Catalog.resolve(word).name(), root, ShellSyntax.current().quoted(word));
     }
 
+    boolean hasGivenDir() {
+        return given != null;
+    }
+
     /** The directory for a challenge that hasn't been started. */
     Path newDir(String name) {
         return given == null ? root.resolve(name) : given;

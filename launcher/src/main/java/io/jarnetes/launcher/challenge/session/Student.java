@@ -37,6 +37,10 @@ public record Student(Attempts attempts, Screen screen, Invocation invocation) {
         Attempt before = word.isEmpty() ? attempts.require(word) : attempts.find(word).orElse(null);
         Original source = source(word, before, anew);
         Path dir = before == null ? attempts.newDir(source.folder().name()) : before.dir();
+        // Only a directory that the user has named may lose another challenge.
+        if (before == null && !attempts.hasGivenDir() && ChallengeFiles.isChallenge(dir)) {
+            source.requireHeldBy(dir);
+        }
         boolean continues = !anew && ChallengeFiles.isBuilt(dir);
         if (ChallengeContainer.of(invocation.env()).isPresent()) {
             freePorts(dir, source);
@@ -54,7 +58,11 @@ public record Student(Attempts attempts, Screen screen, Invocation invocation) {
         if (continues) {
             printContinued(attempt, source);
         }
-        for (Attempt other : attempts.runningBeside(dir)) {
+        printOthers(attempt);
+    }
+
+    private void printOthers(Attempt attempt) {
+        for (Attempt other : attempts.runningBeside(attempt.dir())) {
             screen.say(
                     "%s is still running; `%s` stops it.",
                     "%s 仍在執行；可用 `%s` 停止。", other.name(), command("stop", other));
@@ -227,6 +235,7 @@ public record Student(Attempts attempts, Screen screen, Invocation invocation) {
                 (ran ? "已停止 %s" : "%s 沒有在執行") + "；可用 `%s` 繼續。",
                 attempt.name(),
                 command("start", attempt));
+        printOthers(attempt);
     }
 
     private static Challenge challenge(Attempt attempt) {

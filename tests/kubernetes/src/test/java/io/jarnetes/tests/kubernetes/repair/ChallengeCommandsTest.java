@@ -82,7 +82,7 @@ class ChallengeCommandsTest {
 
         assertThat(type(CONNECTED + "jarnetes challenge start")).contains("as you left it");
         assertThat(type("challenge check || echo $?")).contains("not met").endsWith("\n1\n");
-        type(CONNECTED + "jarnetes member start etcd-1; until etcdctl del /a; do :; done");
+        type(CONNECTED + "jarnetes member start etcd-1; etcdctl del /a || etcdctl del /a");
         assertThat(type(CONNECTED + "jarnetes challenge check --wait=5m"))
                 .contains("Solved", "start first-day");
     }
@@ -106,7 +106,7 @@ class ChallengeCommandsTest {
         String interrupt =
                 """
                 %s %s &
-                until [ -f %s/challenge/baseline.json ]; do kill -0 $!; sleep 0.1; done
+                until grep -qs ServiceAccount %s/logs/up.log; do kill -0 $!; sleep 0.1; done
                 kill $!; wait $! || echo $?
                 """;
         assertThat(type(interrupt.formatted(jarnetes(), START, DIR)))
