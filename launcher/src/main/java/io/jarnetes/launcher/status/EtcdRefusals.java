@@ -53,7 +53,7 @@ record EtcdRefusals(Evidence seen, Findings found) {
         } catch (ClientException | TlsException e) {
             refusal = String.valueOf(e.getMessage());
         }
-        if (!refusal.contains("permission denied") && !refusal.contains("user name")) {
+        if (!ClientException.isDenial(refusal)) {
             return false;
         }
         Cures cures = seen.cures();

@@ -56,7 +56,7 @@ final class EtcdChecks {
         try (StoreProbe etcd = new StoreProbe(config, cluster.limit)) {
             etcd.checkAccess(root + "/health");
         } catch (ClientException e) {
-            throw EtcdMember.isDenial(e) ? Symptom.NO_WRITES.found() : e;
+            throw ClientException.isDenial(e.text()) ? Symptom.NO_WRITES.found() : e;
         }
     }
 

@@ -150,7 +150,7 @@ record EtcdMember(Inspection cluster, Member member) {
         try (MemberReader reader = connect(pki.certificate(client), pki.key(client))) {
             return reading.apply(reader);
         } catch (ClientException e) {
-            if (!isDenial(e)) {
+            if (!ClientException.isDenial(e.text())) {
                 throw e;
             }
         }
@@ -159,10 +159,6 @@ record EtcdMember(Inspection cluster, Member member) {
         } catch (IOException | CertificateEncodingException e) {
             throw Symptom.NO_ACCESS.unknown();
         }
-    }
-
-    static boolean isDenial(ClientException e) {
-        return e.text().contains("permission denied") || e.text().contains("user name");
     }
 
     /** The client takes only files. It reads them at once, so root's key isn't left on disk. */

@@ -30,6 +30,11 @@ public final class ClientException extends RuntimeException {
         };
     }
 
+    /** Whether an error's text says that etcd's authentication has refused the caller. */
+    public static boolean isDenial(String text) {
+        return text.contains("permission denied") || text.contains("user name");
+    }
+
     /** The text of upstream's client. */
     public String text() {
         return String.valueOf(getMessage());

@@ -1,0 +1,291 @@
+package io.jarnetes.tests.kubernetes.repair;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.jarnetes.kubemodel.Json;
+import io.jarnetes.launcher.Commands;
+import io.jarnetes.launcher.challenge.format.Entry;
+import io.jarnetes.launcher.challenge.format.Folder;
+import io.jarnetes.launcher.challenge.format.Text;
+import io.jarnetes.launcher.challenge.goals.Baseline;
+import io.jarnetes.launcher.challenge.goals.Checks;
+import io.jarnetes.launcher.challenge.goals.ClusterApi;
+import io.jarnetes.launcher.challenge.goals.Goals;
+import io.jarnetes.launcher.challenge.goals.Launch;
+import io.jarnetes.launcher.cli.Programs;
+import io.jarnetes.launcher.cluster.CommandLines;
+import io.jarnetes.launcher.directory.ChallengeFiles;
+import io.jarnetes.launcher.keys.ClusterPki;
+import io.jarnetes.launcher.manifests.Manifests;
+import io.jarnetes.pki.Profiles;
+import io.jarnetes.tests.support.Checkout;
+import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.Jar;
+import io.jarnetes.tests.support.Permissions;
+import io.jarnetes.tests.support.Sample;
+import io.jarnetes.tests.support.TestPorts;
+import io.jarnetes.tests.support.Tools;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Plays {@code goals/checks.txt}: the checks of challenges, on one cluster that it damages. */
+@Tag("kubernetes")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init") // set before the first test
+class ChecksTest {
+
+    private static final Path DATA = Checkout.path("tests/kubernetes/src/test/testdata/goals");
+    private static final String POD =
+            "{apiVersion: v1, kind: Pod, metadata: {name: trial, namespace: shop}, spec: {containers: [{name: a, image: nginx}], %s}}";
+    private static final String GOALS =
+            """
+            - text: Everything works.
+              checks:
+                - writable: {}
+                - members: {equals: 3}
+                - running: kube-apiserver
+                - ready: {object: deploy/web}
+                - unchanged: {object: secret/db, paths: [.data, .data.password]}
+            """;
+
+    private final Goals goals = Goals.parse(folder(GOALS).yaml("c.yaml"), folder(GOALS));
+    private Path dir;
+    private Path link;
+    private Jar up;
+    private Tools tools;
+    private Baseline baseline;
+
+    @BeforeAll
+    void start(@TempDir Path home) throws IOException {
+        dir = home.toRealPath().resolve("jarnetes-data");
+        up =
+                Jar.start(
+                        home,
+                        List.of(
+                                "up",
+                                "--ephemeral-ports",
+                                "--static-pods",
+                                "--nodes=2",
+                                "--etcd-arg=quota-backend-bytes=8000000"));
+        up.awaitOutput("\nready in ");
+        tools = Tools.ofEnv(Files.readString(dir.resolve("jarnetes.env")));
+        // The goals must also hold for a process that has the directory at another path.
+        link = Files.createSymbolicLink(home.resolve("link"), dir);
+        baseline = Baseline.begin(dir, goals);
+        Folder objects =
+                Folder.of(
+                        "test",
+                        Map.of(
+                                "c.yaml",
+                                "objects.yaml",
+                                "objects.yaml",
+                                Files.readString(DATA.resolve("objects.yaml"))));
+        try (ClusterApi api = ClusterApi.open(dir, Duration.ofMinutes(1))) {
+            for (Entry each : objects.manifests(objects.yaml("c.yaml"))) {
+                Eventually.until(
+                        each.where(),
+                        () -> {
+                            baseline.applied(
+                                    api.client()
+                                            .create(
+                                                    api.resource(each.object()),
+                                                    "default",
+                                                    each.object())
+                                            .tree());
+                            return true;
+                        });
+            }
+        }
+        baseline.finish();
+        becomeChallenge();
+    }
+
+    /** In a challenge, {@code up} replaces no key, and records how it starts each component. */
+    private void becomeChallenge() throws IOException {
+        ClusterPki pki = ClusterPki.ofLastStart(dir);
+        Eventually.until("the last key", () -> pki.directory().suitsEveryClient(Profiles.admin()));
+        Manifests manifests = new Manifests(dir);
+        for (CommandLines.Line line : pki.lines().all()) {
+            Launch.record(
+                    dir,
+                    manifests
+                            .find(line.component())
+                            .map(manifests::args)
+                            .map(line::with)
+                            .orElse(line));
+        }
+        Files.createFile(ChallengeFiles.definition(dir));
+    }
+
+    @AfterAll
+    void stop() {
+        up.close();
+    }
+
+    static Stream<Named<List<String>>> cases() throws IOException {
+        Stream<Named<List<String>>> all =
+                Stream.of(Files.readString(DATA.resolve("checks.txt")).split("\n== ", -1))
+                        .skip(1)
+                        .map(text -> text.lines().filter(line -> !line.matches("(#.*)?")).toList())
+                        .map(lines -> Named.of(lines.getFirst(), lines.subList(1, lines.size())));
+        return Sample.of("checks of challenges", 1, all);
+    }
+
+    @ParameterizedTest
+    @MethodSource
+    void cases(List<String> lines) throws Exception {
+        String port = String.valueOf(TestPorts.take(1).getFirst());
+        for (String line : lines) {
+            String[] words = line.replace("PORT", port).split(" ", 2);
+            switch (words[0]) {
+                case "$" -> {
+                    Tools.Result result = shell(words[1]);
+                    assertThat(result.status()).as(line + "\n" + result.output()).isZero();
+                }
+                case "until" -> Eventually.until(line, () -> shell(words[1]).status() == 0);
+                case "jarnetes" -> jarnetes(words[1]);
+                case "unmet" -> assertThat(whyNot(words[1])).as(line).isPresent();
+                default -> await(words[0], words[1]);
+            }
+        }
+        awaitGoals();
+    }
+
+    @Test
+    void theBaselineIsPrivateAndKnowsItsCluster() throws IOException {
+        Path file = ChallengeFiles.folder(dir).resolve("baseline.json");
+        String saved = Files.readString(file);
+        String key =
+                Files.readString(dir.resolve("pki/encryption-config.yaml"))
+                        .replaceFirst("(?s).*secret: (.{20}).*", "$1");
+        assertThat(Permissions.isPrivate(file)).isTrue();
+        assertThat(saved).doesNotContain("swordfish", "c3dvcmRmaXNo", key);
+        Files.write(file, Json.bytes(Json.parse(saved).put("cluster", "another")));
+        Eventually.until(
+                "another cluster",
+                () ->
+                        String.valueOf(goals.evaluate(dir).getLast().reason())
+                                .contains("isn't the cluster"));
+        Files.writeString(file, saved);
+    }
+
+    @Test
+    void anEvaluationLeavesNoThreads() {
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
+        awaitGoals();
+        Eventually.until(
+                "the end of all clients",
+                () ->
+                        Thread.getAllStackTraces().keySet().stream()
+                                .filter(thread ->
+                                        thread.getName().matches("(kube-client|etcdctl).*"))
+                                .allMatch(before::contains));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    absent: {object: deploymnet/web}                  | no resource type
+                    absent: {object: rols.rbac.authorization.k8s.io/a} | no resource type
+                    kept: {object: secret/db, namespace: shop}        | is the namespace right
+                    unchanged: {object: secret/db, paths: [.dtaa]}    | selects nothing
+                    encryption-keys: {without: kye1}                  | no encryption key
+                    """)
+    void theSetUpReportsWhatItLacks(String check, String mistake) {
+        assertThatThrownBy(() -> whyNot(check)).hasMessageContainingAll("c.yaml:1", mistake);
+    }
+
+    private void awaitGoals() {
+        Eventually.until(
+                "all goals",
+                () -> {
+                    assertThat(goals.evaluate(link)).hasSize(2).allMatch(Goals.Result::met);
+                    return true;
+                });
+    }
+
+    private void await(String verdict, String line) {
+        String[] parts = (line + " => ").split(" => ", -1);
+        Eventually.until(
+                line,
+                () -> {
+                    Optional<String> reason = whyNot(parts[0]);
+                    String found =
+                            reason.isEmpty()
+                                    ? "holds"
+                                    : whyNot("not: {" + parts[0] + "}").isEmpty()
+                                            ? "false"
+                                            : "unknown";
+                    assertThat(found + ": " + reason.orElse(""))
+                            .startsWith(verdict)
+                            .contains(parts[1]);
+                    return true;
+                });
+    }
+
+    private Optional<String> whyNot(String check) {
+        Folder folder = folder(check);
+        return Checks.whyNot(Checks.parse(folder.yaml("c.yaml"), folder), dir, baseline)
+                .map(Text::english);
+    }
+
+    private static Folder folder(String yaml) {
+        return Folder.of(
+                "test",
+                Map.of(
+                        "c.yaml",
+                        yaml,
+                        "plain.yaml",
+                        POD.formatted("hostPID: false"),
+                        "host.yaml",
+                        POD.formatted("hostPID: true"),
+                        "invalid.yaml",
+                        POD.formatted("restartPolicy: Often"),
+                        "no-account.yaml",
+                        POD.formatted("serviceAccountName: gone")));
+    }
+
+    /** Retries after kubectl's fixed handshake time-out, because nothing was sent by then. */
+    private Tools.Result shell(String command) {
+        String script = Tools.PATIENT_ETCDCTL + "cd '" + dir + "' || exit; " + command;
+        Tools.Result result = tools.run(script);
+        return result.status() != 0 && result.output().contains("TLS handshake timeout")
+                ? tools.run(script)
+                : result;
+    }
+
+    private void jarnetes(String command) throws Exception {
+        List<String> words =
+                Stream.of(
+                                (command.startsWith("pki ") ? command : command + " --data-dir DIR")
+                                        .split(" ", -1))
+                        .map(word -> word.replace("DIR", dir.toString()))
+                        .toList();
+        Commands.Result result =
+                Commands.run(
+                        Objects.requireNonNull(Programs.all().get(words.getFirst())).get(),
+                        words.stream().skip(1).toArray(String[]::new));
+        assertThat(result.status()).as(result.output()).isZero();
+    }
+}
