@@ -89,7 +89,12 @@ final class ComponentSteps {
                     (_, value) -> FlagRules.resolve(value, stage.dir(), stage.lines().members()));
             Manifests manifests = new Manifests(stage.dir());
             Manifest edited = new ManifestWriter(manifests).changeFlags(name, values, remove);
-            run.restart(List.of(name));
+            if (name.equals("kube-apiserver") && set.containsKey(FlagRules.ETCD_SERVERS)) {
+                // It can't serve on a peer URL, and takes seconds to say so.
+                stage.components().restart(List.of(name), () -> {});
+            } else {
+                run.restart(List.of(name));
+            }
             // A comparison with the last healthy manifest would give the edit away.
             manifests.keep(edited);
         };

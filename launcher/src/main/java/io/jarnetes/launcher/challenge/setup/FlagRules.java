@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  */
 record FlagRules(String program) {
     private static final String DIR = "${dir}";
-    private static final String ETCD_SERVERS = "etcd-servers";
+    static final String ETCD_SERVERS = "etcd-servers";
     private static final String WORD = "[\\w*,.=/+-]{1,500}";
     private static final String PATH = Pattern.quote(DIR + "/") + FileNames.PKI;
     private static final String PEER_URL = "\\$\\{peer-url:etcd-\\d}";
