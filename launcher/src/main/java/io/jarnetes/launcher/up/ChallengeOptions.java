@@ -48,7 +48,11 @@ public final class ChallengeOptions {
             ChallengeFiles.removeCluster(dir);
         }
         UpOptions options = challenge.cluster().over(asked);
-        return withPorts(options, choosePorts(options, given.contains(EPHEMERAL)), given);
+        UpOptions ports = choosePorts(options, given.contains(EPHEMERAL));
+        // The flag may have further ports, for members that the student adds.
+        List<Integer> clients =
+                given.contains(CLIENTS) ? asked.etcdClientPorts() : clientPorts(ports, options);
+        return withPorts(options, ports, clients, given);
     }
 
     /**
@@ -74,18 +78,23 @@ public final class ChallengeOptions {
                 .allMatch(port -> port == 0 || Ports.isFree(set.bindAddress(), port));
     }
 
-    private static UpOptions withPorts(UpOptions asked, UpOptions ports, List<String> given) {
+    private static List<Integer> clientPorts(UpOptions ports, UpOptions asked) {
         List<Integer> clients = new ArrayList<>(ports.etcdClientPorts());
         while (!clients.isEmpty() && clients.size() < asked.members()) {
             clients.add(0);
         }
+        return clients;
+    }
+
+    private static UpOptions withPorts(
+            UpOptions asked, UpOptions ports, List<Integer> clients, List<String> given) {
         return new UpOptions(
                 asked.dataDir(),
                 asked.members(),
                 asked.nodes(),
                 asked.bindAddress(),
                 (given.contains(APISERVER) ? asked : ports).apiserverPort(),
-                given.contains(CLIENTS) ? asked.etcdClientPorts() : clients,
+                clients,
                 // Peer ports stay for good, and the next challenge would take the usual ones.
                 given.contains(PEERS) ? asked.etcdPeerPorts() : List.of(),
                 ports.controllerManagerPort(),
