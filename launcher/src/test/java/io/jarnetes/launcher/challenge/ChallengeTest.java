@@ -65,6 +65,12 @@ class ChallengeTest {
     }
 
     @Test
+    void aTranslationMayDifferInTrailingSpaces() {
+        example.replace("zh-TW/solution.md", "\n", "  \n");
+        assertThat(read().repair()).hasSize(1);
+    }
+
+    @Test
     void onlyShBlocksAreCommands() {
         example.files()
                 .put(

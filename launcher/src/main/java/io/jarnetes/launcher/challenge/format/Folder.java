@@ -222,20 +222,31 @@ public final class Folder {
             }
             return documents.stream().map(value -> new Entry(this, file, called, value)).toList();
         } catch (YamlException e) {
-            String line = text.lines().skip(e.line() - 1L).findFirst().orElse("");
-            boolean unquoted =
-                    line.contains("${") && String.valueOf(e.getMessage()).contains("','");
-            throw mistake(
-                    file,
-                    e.line(),
-                    e.getMessage() + (unquoted ? "; put a value with ${...} in quotes" : ""));
+            throw mistake(file, e.line(), e.getMessage() + advice(text, e));
         }
+    }
+
+    /** For the common mistakes that the parser's message doesn't explain. */
+    private static String advice(String text, YamlException e) {
+        String line = text.lines().skip(e.line() - 1L).findFirst().orElse("");
+        if (line.matches(" *\t.*")) {
+            return "; indent with spaces, not tabs";
+        }
+        if (line.contains("${") && String.valueOf(e.getMessage()).contains("','")) {
+            return "; put a value with ${...} in quotes";
+        }
+        int space = text.indexOf('\u00a0');
+        return space < 0 ? "" : "; line " + lineAt(text, space) + " has a no-break space";
+    }
+
+    private static int lineAt(String text, int index) {
+        return (int) text.substring(0, index + 1).lines().count();
     }
 
     private void refuse(Pattern characters, String file, String text, String problem) {
         Matcher found = characters.matcher(text);
         if (found.find()) {
-            throw mistake(file, (int) text.substring(0, found.end()).lines().count(), problem);
+            throw mistake(file, lineAt(text, found.start()), problem);
         }
     }
 

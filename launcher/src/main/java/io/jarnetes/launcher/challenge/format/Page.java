@@ -137,7 +137,7 @@ public final class Page {
     public void requireScripts(List<Script> original) {
         List<Script> own = scripts();
         for (int i = 0; i < Math.min(own.size(), original.size()); i++) {
-            if (!own.get(i).commands().equals(original.get(i).commands())) {
+            if (!visible(own.get(i)).equals(visible(original.get(i)))) {
                 throw new UserException(
                         own.get(i).where()
                                 + ": this block must be the same as "
@@ -150,6 +150,10 @@ public final class Page {
                             + ": the translation must have as many sh blocks as the original, which has "
                             + original.size());
         }
+    }
+
+    private static List<String> visible(Script script) {
+        return script.commands().lines().map(String::stripTrailing).toList();
     }
 
     private int firstLine() {

@@ -75,6 +75,8 @@ class FolderTest {
 
     @Test
     void sizesAndCountsAreBounded() throws IOException {
+        assertThatThrownBy(() -> yaml("? " + "k".repeat(1025)))
+                .hasMessageContaining("a short text");
         Files.write(dir.resolve("large"), new byte[(1 << 20) + 1]);
         assertThatThrownBy(() -> manifests(dir, "large")).hasMessageContaining("up to 1 MiB");
         Files.writeString(dir.resolve("many"), (OBJECT + "\n---\n").repeat(1001));

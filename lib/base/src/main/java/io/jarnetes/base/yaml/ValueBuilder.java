@@ -13,6 +13,7 @@ final class ValueBuilder {
     private static final int MAX_DEPTH = 100;
     private static final int MAX_VALUES = 100_000;
     private static final int MAX_CHARACTERS = 2 << 20;
+    private static final int MAX_KEY_CHARACTERS = 1024;
 
     private int values;
     private long characters;
@@ -53,8 +54,9 @@ final class ValueBuilder {
         Set<String> written = new HashSet<>();
         for (int i = 0; i < content.size(); i += 2) {
             int line = content.get(i).line() + 1;
-            if (!(build(content.get(i), line, depth) instanceof YamlValue.Scalar key)) {
-                throw new YamlException("a key must be text", line);
+            if (!(build(content.get(i), line, depth) instanceof YamlValue.Scalar key)
+                    || key.text().length() > MAX_KEY_CHARACTERS) {
+                throw new YamlException("a key must be a short text", line);
             }
             if (!written.add(key.text())) {
                 throw new YamlException("the key \"" + key.text() + "\" occurs twice", line);
