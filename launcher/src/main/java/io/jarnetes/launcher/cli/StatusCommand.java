@@ -4,10 +4,15 @@ import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.output.Terminal;
 import io.jarnetes.kubemodel.Json;
+import io.jarnetes.launcher.challenge.Challenge;
+import io.jarnetes.launcher.challenge.format.Folder;
+import io.jarnetes.launcher.cluster.StatusTable;
+import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.status.Diagnosis;
 import io.jarnetes.launcher.status.Finding;
+import io.jarnetes.launcher.status.Symptoms;
 import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.UserException;
 import java.nio.file.Path;
@@ -24,6 +29,8 @@ public final class StatusCommand extends OwnCommand {
             Asks every component for its health. If something is wrong, shows the cause, what fails
             because of it, and the commands that help. It changes nothing. The exit status is 0 if
             the cluster is healthy.
+
+            In a challenge it shows only symptoms, and an unmet goal counts as unhealthy.
             """;
 
     private final Flag<String> dataDir = flags.dataDir("The directory given to `up`.");
@@ -45,23 +52,40 @@ public final class StatusCommand extends OwnCommand {
             throw new UserException(DataDirectory.nothingRuns(dir));
         }
         Diagnosis diagnosis = Diagnosis.withMembersData(dir);
+        List<Finding> findings = findings(dir, diagnosis);
         CommandName name = CommandName.of(invocation.env());
         if (output.get().equals("json")) {
-            invocation.out().println(json(diagnosis, name).toPrettyString());
+            invocation.out().println(json(findings, diagnosis.table(), name).toPrettyString());
         } else {
-            for (Finding finding : diagnosis.findings()) {
+            for (Finding finding : findings) {
                 invocation.out().print(finding.calling(name).text() + "\n\n");
             }
             invocation.out().print(name.in(diagnosis.table().text(Terminal.width(invocation))));
         }
-        return diagnosis.findings().isEmpty() ? 0 : 1;
+        return findings.isEmpty() ? 0 : 1;
     }
 
-    private static ObjectNode json(Diagnosis diagnosis, CommandName name) {
+    /** Many challenges break no component, so only their goals show that something is wrong. */
+    private static List<Finding> findings(Path dir, Diagnosis diagnosis) {
+        if (!ChallengeFiles.isChallenge(dir)
+                || !ChallengeFiles.isBuilt(dir)
+                || !diagnosis.table().healthy()) {
+            return diagnosis.findings();
+        }
+        Challenge challenge = Challenge.read(Folder.unzip(ChallengeFiles.definition(dir)));
+        List<String> unmet =
+                challenge.goals().evaluate(dir).stream()
+                        .filter(goal -> !goal.met())
+                        .map(goal -> "goal not met: " + goal.text().english())
+                        .toList();
+        return unmet.isEmpty() ? diagnosis.findings() : List.of(Symptoms.of(dir, unmet));
+    }
+
+    private static ObjectNode json(List<Finding> findings, StatusTable table, CommandName name) {
         return Json.of(
-                "healthy", diagnosis.findings().isEmpty(),
-                "findings", diagnosis.findings().stream().map(each -> each.calling(name)).toList(),
-                "components", diagnosis.table().rows(),
-                "notes", diagnosis.table().notes().stream().map(name::in).toList());
+                "healthy", findings.isEmpty(),
+                "findings", findings.stream().map(each -> each.calling(name)).toList(),
+                "components", table.rows(),
+                "notes", table.notes().stream().map(name::in).toList());
     }
 }

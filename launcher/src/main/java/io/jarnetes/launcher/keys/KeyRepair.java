@@ -5,6 +5,7 @@ import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.PrivateFile;
 import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.directory.Spoilers;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
@@ -80,7 +81,9 @@ public final class KeyRepair {
                 out.accept(
                         "no known key decrypts "
                                 + UnreadableValues.describe(lost)
-                                + "; `jarnetes status` says what you can do");
+                                + "; "
+                                + Spoilers.cureOrHint(
+                                        dir, "`jarnetes status` says what you can do"));
             }
         } catch (IOException e) {
             if (deleteLost || !all.isEmpty()) {

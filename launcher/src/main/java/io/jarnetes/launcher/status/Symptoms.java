@@ -12,13 +12,10 @@ public final class Symptoms {
 
     private Symptoms() {}
 
-    /** Repeats what the unhealthy components answer. */
+    /** Names the components that aren't healthy. */
     static Finding ofComponents(Path dir, List<ComponentHealth> rows) {
         List<String> unhealthy =
-                rows.stream()
-                        .filter(row -> !row.healthy())
-                        .map(row -> "%s (%s)".formatted(row.name(), row.health()))
-                        .toList();
+                rows.stream().filter(row -> !row.healthy()).map(ComponentHealth::name).toList();
         String symptom =
                 unhealthy.isEmpty()
                         ? "all components answer, but something is wrong with the cluster"

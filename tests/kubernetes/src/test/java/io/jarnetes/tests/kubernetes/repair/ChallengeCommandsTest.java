@@ -82,6 +82,9 @@ class ChallengeCommandsTest {
 
         assertThat(type(CONNECTED + "jarnetes challenge start")).contains("as you left it");
         assertThat(type("challenge check || echo $?")).contains("not met").endsWith("\n1\n");
+        assertThat(type(CONNECTED + "! jarnetes status -o json"))
+                .contains("\"kind\" : \"challenge\"", "not healthy: etcd-1", "challenge hint")
+                .doesNotContain("on purpose", "member start");
         type(CONNECTED + "jarnetes member start etcd-1; etcdctl del /a || etcdctl del /a");
         assertThat(type(CONNECTED + "jarnetes challenge check --wait=5m"))
                 .contains("Solved", "start first-day");
@@ -91,6 +94,7 @@ class ChallengeCommandsTest {
         write("challenge.yaml", DEFINITION.formatted("put: {key: /b, value: old}"));
         type(START + " & " + START + "; wait $!");
         String ca = type("cp %1$s/jarnetes.env first.env; cat %1$s/pki/ca.crt".formatted(DIR));
+        statusShowsOnlyTheUnmetGoal();
         type(CONNECTED + "jarnetes challenge solution --commands | sh -e");
         assertThat(type("challenge check --wait=5m -o json")).contains("\"solved\" : true");
 
@@ -99,6 +103,18 @@ class ChallengeCommandsTest {
                 .endsWith("/a\nb\n/b\nnew\n");
         assertThat(type("cat " + DIR + "/pki/ca.crt")).isNotEqualTo(ca);
         assertThat(type("challenge list")).containsPattern("mine .* solved,running");
+    }
+
+    /** Outside a challenge, a slow member gets a remark with its cure. */
+    private void statusShowsOnlyTheUnmetGoal() {
+        type(CONNECTED + "jarnetes member slow etcd-1");
+        Eventually.until(
+                "all components are healthy",
+                () -> {
+                    String status = type(CONNECTED + "! jarnetes status");
+                    assertThat(status).doesNotContain("on purpose", "unslow");
+                    return status.contains("goal not met: The key is gone.");
+                });
     }
 
     private void rebuilds() {
