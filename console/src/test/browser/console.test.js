@@ -1,5 +1,6 @@
 import { after, describe } from "node:test";
 import { access } from "./access.js";
+import { challenge } from "./challenge.js";
 import { findings } from "./findings.js";
 import { lessons } from "./lessons.js";
 import { raft } from "./raft.js";
@@ -16,4 +17,5 @@ describe("the console in Chromium", () => {
   after(workshop.close);
   for (const scenarios of [ripple, registry, lessons, shell, access, standalone, raft, findings])
     scenarios(workshop);
+  challenge(workshop);
 });

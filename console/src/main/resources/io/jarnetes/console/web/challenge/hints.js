@@ -42,7 +42,8 @@ export function Hints({ task: { hints, hintCount, solution }, readOnly, asked, o
 
 /** @param {HTMLElement | null} hint */
 function takeFocus(hint) {
-  hint?.focus();
+  hint?.focus({ preventScroll: true });
+  hint?.scrollIntoView({ block: "nearest" });
 }
 
 /** @param {{ number: number, count: number, onRevealed: (number: number) => void }} props */

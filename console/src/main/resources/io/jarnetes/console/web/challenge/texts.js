@@ -1,6 +1,6 @@
 export default /** @satisfies {Texts} */ ({
   "view.challenge": ["Challenge", "挑戰"],
-  "challenge.connect": ["Connect a shell to this cluster:", "讓 shell 連上這個叢集："],
+  "challenge.connect": ["Connect a shell to this cluster:", "讓 shell 連上這個 cluster："],
   "challenge.goals": ["Goals", "目標"],
   "challenge.progress": ["{met} of {count} met", "已達成 {met} / {count}"],
   "challenge.met": ["Met", "已達成"],

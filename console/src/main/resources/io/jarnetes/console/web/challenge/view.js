@@ -22,10 +22,10 @@ export function ChallengeView({ info: { readOnly } }) {
       { class: "view challenge" },
       h(
         "div",
-        { class: "panel" },
+        { class: "scroll", tabIndex: 0 },
         h(
           "div",
-          { class: "scroll", tabIndex: 0 },
+          { class: "panel" },
           h(
             "article",
             { class: "lesson task" },
@@ -33,18 +33,18 @@ export function ChallengeView({ info: { readOnly } }) {
             task.story.map((node) => showNode(node)),
           ),
         ),
-        h(
-          "div",
-          { class: "connect" },
-          t("challenge.connect"),
-          h(CommandLine, { command: task.connect }),
-        ),
+        h(Hints, { task, readOnly, asked, onRevealed }),
       ),
       h(
         "div",
-        { class: "scroll challenge-side" },
+        { class: "scroll" },
         h(Goals, { lang, solution: task.solution }),
-        h(Hints, { task, readOnly, asked, onRevealed }),
+        h(
+          "div",
+          { class: "panel connect" },
+          t("challenge.connect"),
+          h(CommandLine, { command: task.connect }),
+        ),
       ),
     ),
   );

@@ -32,7 +32,7 @@ export function RaftView({ params, info }) {
 /** @param {{ raft: Api.Raft, info: Api.Info, replay?: number }} props */
 function Cluster({ raft, info, replay }) {
   const { members } = raft;
-  const { button, failure } = useActions();
+  const { button, failure } = useActions(!info.challenge);
   useCommand({ commands: ["etcdctl endpoint status --cluster -w table"] });
   const newest = Math.max(...members.map(({ lastIndex }) => lastIndex ?? 0));
   const cards = members.map((member) =>
@@ -84,7 +84,8 @@ function Messages({ members, replay }) {
     : h(Live, { members, recording });
 }
 
-function useActions() {
+/** @param {boolean} recommends whether to highlight the buttons that repair */
+function useActions(recommends) {
   const [running, setRunning] = useState(/** @type {string[]} */ ([]));
   const [problem, setProblem] = useState("");
   /**
@@ -100,7 +101,8 @@ function useActions() {
       );
       setRunning((all) => all.filter((other) => other !== command));
     }
-    const primary = ["mend", "start", "unpause", "connect", "unslow"].includes(action);
+    const primary =
+      recommends && ["mend", "start", "unpause", "connect", "unslow"].includes(action);
     return h(
       CommandButton,
       { command, onClick, primary, disabled: !enabled || running.includes(command) },

@@ -30,8 +30,9 @@ export function Findings({ status, challenge }) {
 /** @param {{ findings: Api.Finding[], challenge: boolean }} props */
 function List({ findings, challenge }) {
   const [open, setOpen] = useState(false);
-  const symptom = challenge && findings[0]?.effects[0];
-  const label = symptom ? t("challenge.symptoms") : t("findings.count", { count: findings.length });
+  const label = challenge
+    ? t("challenge.symptoms")
+    : t("findings.count", { count: findings.length });
   /** @param {KeyboardEvent} event */
   const onKeyDown = ({ key }) => key === "Escape" && setOpen(false);
   return h(
@@ -41,7 +42,7 @@ function List({ findings, challenge }) {
       "button",
       { class: "quiet root-cause", "aria-expanded": open, onClick: () => setOpen(!open) },
       h(Badge, { tone: "bad", icon: "warning" }, label),
-      h("span", { lang: "en" }, symptom || findings[0]?.cause),
+      !challenge && h("span", { lang: "en" }, findings[0]?.cause),
     ),
     open &&
       h(
