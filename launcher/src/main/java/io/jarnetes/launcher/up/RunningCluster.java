@@ -188,12 +188,8 @@ public final class RunningCluster implements AutoCloseable {
             new Swap(directory.path()).run(staged);
             launched = Instant.now();
         });
-        if (!readyWait()
-                .await(
-                        launched,
-                        stop,
-                        Progress.silent(),
-                        ReadyWait.failWith("the snapshot is restored, but "))) {
+        Consumer<String> onStall = ReadyWait.failWith("the snapshot is restored, but ");
+        if (!readyWait().await(launched, stop, Progress.silent(), onStall)) {
             throw new UserException("the snapshot is restored, but the control plane was stopped");
         }
         // If the restore has unblocked the start, wait until jarnetes.env is written.
@@ -249,14 +245,10 @@ public final class RunningCluster implements AutoCloseable {
         }
         RunningChallenge challenge = isChallenge ? new RunningChallenge(dataDir()) : null;
         openConsole(challenge, stop);
+        Consumer<String> onStall = notReady != null && existing ? notReady : ReadyWait.failWith("");
         if (challenge != null) {
             open(challenge, stop);
-        } else if (readyWait()
-                .await(
-                        launched,
-                        stop,
-                        progress,
-                        notReady != null && existing ? notReady : ReadyWait.failWith(""))) {
+        } else if (readyWait().await(launched, stop, progress, onStall)) {
             announceReady(stop);
         }
     }
@@ -277,16 +269,8 @@ public final class RunningCluster implements AutoCloseable {
 
     private void open(RunningChallenge challenge, CompletableFuture<Void> stop) {
         StaticPods pods = Objects.requireNonNull(staticPods);
-        var stage =
-                new Stage(
-                        dataDir(),
-                        lines,
-                        components,
-                        switches,
-                        members,
-                        pods,
-                        starter.running(),
-                        stop);
+        List<Program> running = starter.running();
+        var stage = new Stage(dataDir(), lines, components, switches, members, pods, running, stop);
         if (challenge.open(stage, readyWait(), launched, progress)) {
             markReady();
             progress.notice(challenge.introduction());
