@@ -71,7 +71,10 @@ public final class ClusterSetup {
                     StartFlags.difference(Remembered.read(directory.path()), placed, flags);
             directory.startsWith(flags);
             RunningCluster cluster = place(directory, placed, staticPods, workers, inLab, progress);
-            difference.ifPresent(progress::notice);
+            // A challenge chooses its ports itself, which would look like changed flags.
+            if (!ChallengeFiles.isChallenge(directory.path())) {
+                difference.ifPresent(progress::notice);
+            }
             if (difference.isPresent()
                     || from != null
                     || !new Swap(directory.path()).replaced().isEmpty()) {

@@ -33,8 +33,9 @@ final class Settling implements Progress {
     private static final Duration ELECTION_LIMIT = Duration.ofSeconds(8);
 
     private static final String ETCD = "etcd";
+    private static final String API_SERVER = "kube-apiserver";
     private static final List<String> ORDER =
-            List.of(ETCD, "kube-apiserver", "kube-controller-manager", "kube-scheduler");
+            List.of(ETCD, API_SERVER, "kube-controller-manager", "kube-scheduler");
 
     private final Set<String> passed = ConcurrentHashMap.newKeySet();
     private final ReadyWait ready;
@@ -76,9 +77,15 @@ final class Settling implements Progress {
     }
 
     private ProgressTimeout newTimeout(Duration limit) {
-        return new ProgressTimeout(
-                limit,
-                () -> passed.size() + StallWatch.loadedClasses() / StallWatch.CLASSES_OF_PROGRESS);
+        return new ProgressTimeout(limit, () -> progress(limit));
+    }
+
+    private long progress(Duration limit) {
+        // Without an API server nothing else comes up, however many classes are still loaded.
+        if (limit.equals(BLOCKED_LIMIT) && !passed.contains(API_SERVER)) {
+            return passed.size();
+        }
+        return passed.size() + StallWatch.loadedClasses() / StallWatch.CLASSES_OF_PROGRESS;
     }
 
     private Duration limit() {
