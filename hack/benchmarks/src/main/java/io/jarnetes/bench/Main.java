@@ -4,6 +4,7 @@ import io.jarnetes.base.NettyTransport;
 import io.jarnetes.bench.apiserver.ApiserverBench;
 import io.jarnetes.bench.apiserver.BackupBench;
 import io.jarnetes.bench.apiserver.FirstCreations;
+import io.jarnetes.bench.controlplane.ChallengesBench;
 import io.jarnetes.bench.controlplane.ChurnBench;
 import io.jarnetes.bench.controlplane.DefinitionsBench;
 import io.jarnetes.bench.controlplane.GrowthBench;
@@ -137,6 +138,7 @@ final class Main {
         switch (area) {
             case "startup" -> StartupBench.run(run);
             case "deployment" -> StartupBench.firstDeployment(run);
+            case "challenges" -> new ChallengesBench(run).run();
             case "idle" -> IdleBench.run(run);
             case "scheduler" -> new SchedulerBench(run).run();
             case "pods" -> PodsBench.run(run);

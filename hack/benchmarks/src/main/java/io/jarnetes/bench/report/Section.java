@@ -14,6 +14,7 @@ public enum Section {
     SMALL_BACKUP("backup", "small", "Opening a backup of 100 MB"),
     LARGE_BACKUP("backup", "large", "Opening a backup of 1 GB"),
     SALVAGE("backup", "salvage", "Salvaging a damaged backup"),
+    CHALLENGES("challenges", "", "Challenges"),
     TESTING("testing", "", "Java tests"),
     FIRST_USES("operators", "first", "Operators: the first use of a feature"),
     BUSY_CRD("operators", "busy", "Operators: the first CRD on a busy machine"),
