@@ -41,9 +41,11 @@ services:
       # The console; never on LAB_ADDRESS. Without CONSOLE_PORT, Docker chooses a free port.
       - 127.0.0.1:${CONSOLE_PORT:-}:7380
 
-  # Provides the image if there is none, and says what to type when the lab is ready.
+  # Provides the image if there is none, and says what to type when the lab is ready. Challenges run
+  # here, so that they outlive the tools' shell.
   guide:
     <<: *jarnetes
+    labels: [io.jarnetes.challenges]
     build:
       context: ../..
       args: [JARNETES_BASE, JARNETES_IMAGE]
@@ -56,8 +58,12 @@ services:
       NOTE: |
         With kubectl and etcdctl of your own, begin with: . ${DATA:-./jarnetes-data}/jarnetes.env
       SETTLE_SECONDS: 1
+      CHALLENGE_CONSOLE: ${CONSOLE:-on}
     volumes:
       - ${DATA:-./jarnetes-data}:/data/jarnetes-data:ro
+      - .:/lab
+    ports:
+      - 127.0.0.1:${CHALLENGE_CONSOLE_PORT:-}:7380
 
   # docker compose run --rm tools
   tools:
@@ -75,6 +81,8 @@ services:
         42379=jarnetes:42379 52379=jarnetes:52379 62379=jarnetes:62379 12379=jarnetes:12379
       JARNETES_DATA_DIR: /data/jarnetes-data
       JARNETES_UP_HOST: jarnetes
+      JARNETES_CHALLENGE_HOST: guide
+      JARNETES_CHALLENGES_DIR: /lab/jarnetes-challenges
       JARNETES_ETCDCTL_DEFAULTS: "true"
       CONSOLE_TOKEN_FILE: /data/jarnetes-data/console.token
       KUBECONFIG: /data/jarnetes-data/pki/admin.kubeconfig

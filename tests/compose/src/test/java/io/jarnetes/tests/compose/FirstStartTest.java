@@ -181,6 +181,14 @@ class FirstStartTest {
     }
 
     @Test
+    void challengesOutliveTheToolsShell() {
+        student.ok(
+                "docker compose up -d --wait && bash tests/compose/src/test/testdata/challenges.sh");
+        assertThat(in("compose/00-etcd", "! " + TOOLS + "jarnetes challenge list"))
+                .contains("at the top of the repository");
+    }
+
+    @Test
     void onlyDownWithVolumesEmptiesAMember() {
         String lab = "compose/00-etcd";
         // Docker creates the folder again, as root.

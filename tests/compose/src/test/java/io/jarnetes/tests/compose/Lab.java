@@ -58,7 +58,9 @@ final class Lab implements AutoCloseable {
                     public FileVisitResult preVisitDirectory(Path dir, BasicFileAttributes a)
                             throws IOException {
                         // Skip the data that a user's own run of the lab has left there.
-                        if (dir.endsWith("member") || dir.endsWith("jarnetes-data")) {
+                        if (dir.endsWith("member")
+                                || dir.endsWith("jarnetes-data")
+                                || dir.endsWith("jarnetes-challenges")) {
                             return FileVisitResult.SKIP_SUBTREE;
                         }
                         Files.createDirectories(to.resolve(from.relativize(dir)));
