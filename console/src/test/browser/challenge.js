@@ -44,7 +44,7 @@ export function challenge({ browser, tab }) {
       await guest.see(".goals", "2 of 3 met");
       await guest.seeNo(".solved");
       await cluster.shell(
-        `${connect}; for try in 1 2 3; do kubectl create configmap ticket && break; done || true`,
+        `${connect}; for try in $(seq 90); do kubectl create configmap ticket || kubectl get configmap ticket && break; sleep 1; done`,
       );
       await guest.see(".solved", "Solved");
       await cluster.shell("jarnetes challenge stop --data-dir data");

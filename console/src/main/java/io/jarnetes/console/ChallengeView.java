@@ -3,7 +3,6 @@ package io.jarnetes.console;
 import io.jarnetes.base.probe.ChallengeProbe;
 import io.jarnetes.base.probe.ChallengeProbe.Goal;
 import io.jarnetes.base.probe.ChallengeProbe.Task;
-import io.jarnetes.base.probe.ChallengeProbe.Words;
 import io.jarnetes.console.http.Call;
 import io.jarnetes.console.http.ConsoleException;
 import io.jarnetes.console.http.Feature;
@@ -20,8 +19,6 @@ import java.util.function.Supplier;
  * a broken cluster.
  */
 public final class ChallengeView implements Feature {
-
-    private record ShownGoal(String text, boolean met, String reason) {}
 
     private final ChallengeProbe challenge;
     private final SharedResult<List<Goal>> goals;
@@ -44,11 +41,11 @@ public final class ChallengeView implements Feature {
     private Map<String, Object> task(Language language) {
         Task task = ask(challenge::task);
         return Map.of(
-                "title", in(language, task.title()),
-                "story", PageTree.ofForeign(in(language, task.story())),
+                "title", language.choose(task.title()),
+                "story", PageTree.ofForeign(language.choose(task.story())),
                 "hints",
                         task.hints().stream()
-                                .map(hint -> PageTree.ofForeign(in(language, hint)))
+                                .map(hint -> PageTree.ofForeign(language.choose(hint)))
                                 .toList(),
                 "hintCount", task.hintCount(),
                 "connect", task.connect(),
@@ -57,11 +54,7 @@ public final class ChallengeView implements Feature {
 
     private Map<String, Object> goals(Language language) {
         return Map.of(
-                "goals", ask(goals::get).stream().map(goal -> shown(language, goal)).toList());
-    }
-
-    private static ShownGoal shown(Language language, Goal goal) {
-        return new ShownGoal(in(language, goal.text()), goal.met(), in(language, goal.reason()));
+                "goals", ask(goals::get).stream().map(goal -> Verdict.of(goal, language)).toList());
     }
 
     /**
@@ -85,9 +78,5 @@ public final class ChallengeView implements Feature {
             throw new ConsoleException(
                     ConsoleException.Code.UNAVAILABLE, String.valueOf(e.getMessage()));
         }
-    }
-
-    private static String in(Language language, Words words) {
-        return language == Language.CHINESE ? words.chinese() : words.english();
     }
 }

@@ -1,5 +1,6 @@
 package io.jarnetes.console.lessons;
 
+import io.jarnetes.base.probe.ChallengeProbe;
 import io.jarnetes.console.http.ConsoleException;
 import io.jarnetes.console.http.ConsoleException.Code;
 
@@ -23,6 +24,14 @@ public enum Language {
     /** What the names of this language's files begin with. */
     public String folder() {
         return folder;
+    }
+
+    public String choose(String english, String chinese) {
+        return this == CHINESE ? chinese : english;
+    }
+
+    public String choose(ChallengeProbe.Words words) {
+        return choose(words.english(), words.chinese());
     }
 
     public static Language of(String tag) {

@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.challenge;
 
 import io.jarnetes.base.output.Sentence;
+import io.jarnetes.launcher.challenge.format.Page;
 import io.jarnetes.launcher.challenge.format.Text;
 import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.directory.DirectoryLock;
@@ -12,11 +13,14 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -26,8 +30,6 @@ import java.util.stream.Stream;
  * commands and the console can record steps at the same time without a lock.
  */
 public final class Attempt {
-
-    public static final int HINTS = 3;
 
     private static final String CURRENT = "current.txt";
     private static final String ABOUT = "about.properties";
@@ -50,8 +52,7 @@ public final class Attempt {
      * @param source a teacher's folder; empty for a built-in challenge
      */
     public static void begin(Path dir, Summary summary, String source) throws IOException {
-        // A teacher's copy of a built-in challenge may have its name.
-        String key = (source.isEmpty() ? "built-in-" : "folder-") + summary.name();
+        String key = key(dir, summary, source);
         Attempt attempt = new Attempt(dir, key);
         attempt.about.putAll(
                 Map.of(
@@ -63,7 +64,20 @@ public final class Attempt {
                         "source", source));
         Files.createDirectories(attempt.steps);
         attempt.recordStart(false);
-        PrivateFile.write(ChallengeFiles.progress(dir).resolve(CURRENT), key);
+        PrivateFile.writeDurably(ChallengeFiles.progress(dir).resolve(CURRENT), key);
+    }
+
+    /** Challenges that merely have the same name don't share their progress. */
+    private static String key(Path dir, Summary summary, String source) {
+        if (source.isEmpty()) {
+            return "built-in-" + summary.name();
+        }
+        return all(dir).stream()
+                .filter(old -> !old.source().isEmpty() && old.name().equals(summary.name()))
+                .filter(old -> old.source().equals(source) || old.summary().equals(summary))
+                .map(old -> String.valueOf(old.steps.getFileName()))
+                .findFirst()
+                .orElseGet(() -> "folder-" + UUID.randomUUID());
     }
 
     /** Empty if the directory holds no challenge. */
@@ -126,12 +140,32 @@ public final class Attempt {
         return Boolean.parseBoolean(get("ephemeral"));
     }
 
+    /**
+     * Whether the directory has neither the path nor the identity that it had at the last start.
+     */
+    public boolean isCopy() {
+        try {
+            return !get("path").equals(dir.toRealPath().toString())
+                    && !get("identity").equals(identity());
+        } catch (IOException e) {
+            return true;
+        }
+    }
+
+    /** Survives a move within one disk. Windows has no file keys. */
+    private String identity() throws IOException {
+        BasicFileAttributes attributes = Files.readAttributes(dir, BasicFileAttributes.class);
+        return Objects.toString(attributes.fileKey(), attributes.creationTime().toString());
+    }
+
     public void recordStart(boolean ephemeral) throws IOException {
         about.setProperty("started", String.valueOf(System.currentTimeMillis()));
         about.setProperty("ephemeral", String.valueOf(ephemeral));
+        about.setProperty("path", dir.toRealPath().toString());
+        about.setProperty("identity", identity());
         StringWriter text = new StringWriter();
         about.store(text, null);
-        PrivateFile.write(steps.resolve(ABOUT), text.toString());
+        PrivateFile.writeDurably(steps.resolve(ABOUT), text.toString());
     }
 
     public boolean runs() {
@@ -140,11 +174,11 @@ public final class Attempt {
     }
 
     public int hintsUsed() {
-        return IntStream.rangeClosed(1, HINTS).filter(i -> has(HINT + i)).max().orElse(0);
+        return IntStream.rangeClosed(1, Page.HINTS).filter(i -> has(HINT + i)).max().orElse(0);
     }
 
     public void recordHints(int count) {
-        add(HINT + Math.min(count, HINTS));
+        add(HINT + Math.min(count, Page.HINTS));
     }
 
     public boolean isSolved() {

@@ -2,8 +2,8 @@ package io.jarnetes.launcher.challenge;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.jarnetes.inspect.registry.Printable;
 import io.jarnetes.launcher.challenge.format.Folder;
-import io.jarnetes.launcher.challenge.format.Text;
 import io.jarnetes.launcher.text.UserException;
 import java.io.File;
 import java.io.IOException;
@@ -51,7 +51,7 @@ public final class Catalog {
         if (path.isEmpty() || !new File(path).exists()) {
             throw new UserException(
                     "\"%s\" is neither a challenge nor a folder: `jarnetes challenge list` shows the names"
-                            .formatted(Text.printable(path)));
+                            .formatted(Printable.text(path)));
         }
         return Path.of(path);
     }

@@ -9,6 +9,8 @@ import io.jarnetes.launcher.challenge.format.Text;
 import io.jarnetes.launcher.challenge.goals.Goals;
 import io.jarnetes.launcher.challenge.setup.ClusterSpec;
 import io.jarnetes.launcher.challenge.setup.Steps;
+import io.jarnetes.launcher.directory.ChallengeFiles;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -54,6 +56,11 @@ public record Challenge(
                 cluster,
                 Steps.parse(root.get("setup"), folder, cluster),
                 Goals.parse(root.get("goals"), folder));
+    }
+
+    /** The challenge that a data directory's cluster is built from. */
+    public static Challenge stored(Path dataDir) {
+        return read(Folder.unzip(ChallengeFiles.definition(dataDir)));
     }
 
     private static List<Text> readHints(Folder folder) {

@@ -34,7 +34,7 @@ public final class ChallengeCommand extends OwnCommand {
               check      shows the goals; exits with 0 if all are met, 1 if not, 2 if it can't check
               hint       shows the next of three hints
               solution   shows the repair, and explains the cause
-              reset      deletes the cluster, and builds it again
+              reset      deletes the cluster and your files in its directory, and builds it again
               stop       stops the cluster, and keeps your work
               test       for authors: runs the solution's commands, and confirms that the check
                          fails before them and passes after them

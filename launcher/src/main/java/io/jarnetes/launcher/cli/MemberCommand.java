@@ -5,7 +5,7 @@ import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.probe.MemberAction;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.ControlClient;
-import io.jarnetes.launcher.cluster.FaultPort;
+import io.jarnetes.launcher.cluster.ControlPort;
 import io.jarnetes.launcher.cluster.MemberFaults;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.text.UserException;
@@ -46,7 +46,7 @@ public final class MemberCommand extends OwnCommand {
     public List<String> words() {
         return Stream.concat(
                         Stream.of(MemberAction.values()).map(MemberAction::word),
-                        Stream.of(FaultPort.RESTART))
+                        Stream.of(ControlPort.RESTART))
                 .toList();
     }
 
@@ -66,7 +66,7 @@ public final class MemberCommand extends OwnCommand {
                         .map(word -> word.matches("[0-9]+") ? "etcd-" + word : word)
                         .toList();
         if (members.isEmpty()
-                && !List.of(MemberAction.MEND.word(), FaultPort.RESTART).contains(action)) {
+                && !List.of(MemberAction.MEND.word(), ControlPort.RESTART).contains(action)) {
             throw new UserException(
                     "name a member, as in `jarnetes member %s etcd-2`".formatted(action));
         }

@@ -4,8 +4,7 @@ import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.output.Terminal;
 import io.jarnetes.kubemodel.Json;
-import io.jarnetes.launcher.challenge.Challenge;
-import io.jarnetes.launcher.challenge.format.Folder;
+import io.jarnetes.launcher.cluster.ControlClient;
 import io.jarnetes.launcher.cluster.StatusTable;
 import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.directory.DataDirectory;
@@ -15,6 +14,7 @@ import io.jarnetes.launcher.status.Finding;
 import io.jarnetes.launcher.status.Symptoms;
 import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.UserException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
@@ -52,7 +52,7 @@ public final class StatusCommand extends OwnCommand {
             throw new UserException(DataDirectory.nothingRuns(dir));
         }
         Diagnosis diagnosis = Diagnosis.withMembersData(dir);
-        List<Finding> findings = findings(dir, diagnosis);
+        List<Finding> findings = findings(dir, diagnosis, invocation);
         CommandName name = CommandName.of(invocation.env());
         if (output.get().equals("json")) {
             invocation.out().println(json(findings, diagnosis.table(), name).toPrettyString());
@@ -66,15 +66,14 @@ public final class StatusCommand extends OwnCommand {
     }
 
     /** Many challenges break no component, so only their goals show that something is wrong. */
-    private static List<Finding> findings(Path dir, Diagnosis diagnosis) {
+    private List<Finding> findings(Path dir, Diagnosis diagnosis, Invocation invocation) {
         if (!ChallengeFiles.isChallenge(dir)
-                || !ChallengeFiles.isBuilt(dir)
+                || !Files.exists(DataDirectory.envFile(dir))
                 || !diagnosis.table().healthy()) {
             return diagnosis.findings();
         }
-        Challenge challenge = Challenge.read(Folder.unzip(ChallengeFiles.definition(dir)));
         List<String> unmet =
-                challenge.goals().evaluate(dir).stream()
+                ControlClient.of(dir, invocation, name()).goals().stream()
                         .filter(goal -> !goal.met())
                         .map(goal -> "goal not met: " + goal.text().english())
                         .toList();

@@ -6,6 +6,7 @@ import io.jarnetes.launcher.ComponentOptions;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.directory.ExtraArgs;
 import io.jarnetes.launcher.directory.MemberFile;
+import io.jarnetes.launcher.directory.MemberList;
 import io.jarnetes.launcher.directory.MemberSlot;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.Remembered;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -137,6 +139,11 @@ public final class CommandLines {
     /** The names of the members that aren't learners. */
     public List<String> voters() {
         return members().stream().map(Member::name).filter(name -> !isLearner(name)).toList();
+    }
+
+    public boolean majorityRuns(Predicate<String> runs) {
+        List<String> voters = voters();
+        return MemberList.isQuorum(voters.stream().filter(runs).count(), voters.size());
     }
 
     public Ports ports() {

@@ -27,7 +27,7 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The other side of a {@link FaultPort}, in the process of a command. */
+/** The other side of a {@link ControlPort}, in the process of a command. */
 public final class ControlClient {
 
     /** In a lab's tools shell, the name of the container that runs {@code up}. */
@@ -80,7 +80,7 @@ public final class ControlClient {
 
     /** Checks a challenge; empty while it starts. */
     public List<ChallengeProbe.Goal> goals() {
-        return GoalLines.read(ask(FaultPort.CHECK));
+        return GoalLines.read(ask(ControlPort.CHECK));
     }
 
     private String ask(String body) {
@@ -98,7 +98,7 @@ public final class ControlClient {
     }
 
     private String post(String body) {
-        Path file = dir.resolve(FaultPort.FILE);
+        Path file = dir.resolve(ControlPort.FILE);
         try (UrlClient client = new UrlClient(null)) {
             List<String> lines = Files.readAllLines(file);
             if (lines.size() != 2 || !lines.getFirst().matches("[0-9]{1,5}")) {

@@ -107,7 +107,7 @@ public final class MemberFaults implements Probe {
     synchronized void restartAll() {
         // The other components give up their leases as they stop, for which they need etcd.
         members.liftFaults();
-        change(() -> switches.restartAround(() -> {}));
+        change(switches::restartAll);
     }
 
     private void change(Runnable work) {

@@ -176,14 +176,29 @@ public final class Switches {
         }
     }
 
-    /** Restarts the control plane and the simulated nodes around the work; real workers go on. */
+    /** Restarts the control plane and the simulated nodes, but not what a challenge has stopped. */
+    public synchronized void restartAll() {
+        restartExcept(kept.names(), () -> {});
+    }
+
+    /** Like {@link #restartAll}, around work that replaces all members; real workers go on. */
     public synchronized void restartAround(Runnable work) {
-        stoppedNodes.clear();
+        restartExcept(
+                kept.names().stream().filter(name -> !MemberSlot.isName(name)).toList(), work);
+    }
+
+    private void restartExcept(List<String> stopped, Runnable work) {
+        stoppedNodes.retainAll(stopped);
         lines.ports().members().stream()
                 .filter(MemberSlot::isMember)
                 .map(lines::line)
                 .forEach(components::add);
-        components.restart(lines.all().stream().map(CommandLines.Line::component).toList(), work);
+        components.restart(
+                lines.all().stream()
+                        .map(CommandLines.Line::component)
+                        .filter(name -> !stopped.contains(name))
+                        .toList(),
+                work);
     }
 
     private boolean nodesAreStopped() {

@@ -105,7 +105,7 @@ public final class UpConsole {
             Path file = dir.resolve(ADDRESS_FILE);
             Files.deleteIfExists(file);
             Log log = openLog(dir);
-            opened.push(new FaultPort(faults, challenge, host(), dir, log));
+            opened.push(new ControlPort(faults, challenge, host(), dir, log));
             // Since the last run, open tabs have sent their login to whoever had the port.
             Files.deleteIfExists(dir.resolve(TOKEN_FILE));
             if (choice.mode() == Mode.OFF) {

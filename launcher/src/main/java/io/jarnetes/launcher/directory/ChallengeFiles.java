@@ -10,16 +10,30 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /** The folder in which a challenge's data directory keeps the challenge and its progress. */
 public final class ChallengeFiles {
+
+    /** The names of the launchers in {@link #programs}. */
+    public static final List<String> PROGRAMS = List.of("jarnetes", "etcdctl", "etcdutl");
+
+    /** Bounds a search that a junction leads in a circle. */
+    private static final int SEARCH_DEPTH = 8;
+
+    private static final int DELETE_TRIES = 40;
+    private static final long DELETE_PAUSE_NANOS = 50_000_000;
 
     private ChallengeFiles() {}
 
@@ -121,6 +135,30 @@ public final class ChallengeFiles {
         }
     }
 
+    /** Refuses if a student runs another cluster in a folder that a reset would delete. */
+    public static void requireNoClusterInside(Path dataDir) {
+        requireNoClusterInside(dataDir, SEARCH_DEPTH);
+    }
+
+    private static void requireNoClusterInside(Path folder, int depth) {
+        File[] inner =
+                folder.toFile()
+                        .listFiles(file ->
+                                Files.isDirectory(file.toPath(), LinkOption.NOFOLLOW_LINKS));
+        if (inner == null || depth == 0) {
+            return;
+        }
+        for (File each : inner) {
+            Path dir = each.toPath();
+            if (Files.exists(dir.resolve(DirectoryLock.FILE)) && DirectoryLock.isHeld(dir)) {
+                throw new UserException(
+                        "a reset would delete the cluster that runs on %s; stop it with `jarnetes stop --data-dir %s`"
+                                .formatted(dir, ShellSyntax.current().quoted(dir)));
+            }
+            requireNoClusterInside(dir, depth - 1);
+        }
+    }
+
     /** Deletes a stopped challenge's cluster. The progress and the student's snapshots stay. */
     public static void removeCluster(Path dataDir) throws IOException {
         try (DirectoryLock _ =
@@ -134,16 +172,21 @@ public final class ChallengeFiles {
                 Platform.current().rename(dataDir.resolve(Remembered.FILE), last);
             }
             Set<Path> kept =
-                    Set.of(
-                            last,
-                            definition(dataDir),
-                            progress(dataDir),
-                            programs(dataDir),
-                            lock(dataDir),
-                            dataDir.resolve(DirectoryLock.FILE),
-                            dataDir.resolve(LockHolder.FILE),
-                            DataDirectory.snapshots(dataDir),
-                            new Logs(DataDirectory.logs(dataDir)).file("up"));
+                    new HashSet<>(
+                            List.of(
+                                    last,
+                                    definition(dataDir),
+                                    progress(dataDir),
+                                    lock(dataDir),
+                                    dataDir.resolve(DirectoryLock.FILE),
+                                    dataDir.resolve(LockHolder.FILE),
+                                    DataDirectory.snapshots(dataDir),
+                                    new Logs(DataDirectory.logs(dataDir)).file("up")));
+            // One of the launchers may be running this reset.
+            for (String program : PROGRAMS) {
+                kept.add(programs(dataDir).resolve(program));
+                kept.add(programs(dataDir).resolve(program + ".cmd"));
+            }
             deleteIn(dataDir, kept);
         }
     }
@@ -153,15 +196,48 @@ public final class ChallengeFiles {
         for (Path entry : list(folder)) {
             try {
                 if (!kept.contains(entry) || Files.isSymbolicLink(entry)) {
-                    Files.deleteIfExists(entry);
+                    delete(entry);
                 }
-            } catch (DirectoryNotEmptyException e) {
+            } catch (FileSystemException e) {
+                if (!(e instanceof DirectoryNotEmptyException) && !isPlainFolder(entry)) {
+                    throw e;
+                }
                 deleteIn(entry, kept);
                 if (list(entry).isEmpty()) {
-                    Folders.delete(entry);
+                    deleteUnlessBusy(entry);
                 }
             }
         }
+    }
+
+    /** Windows may release the files of a killed process later than its lock. */
+    private static void delete(Path entry) throws IOException {
+        for (int tries = 1; ; tries++) {
+            try {
+                Files.deleteIfExists(entry);
+                return;
+            } catch (FileSystemException e) {
+                if (tries == DELETE_TRIES || Files.isDirectory(entry)) {
+                    throw e;
+                }
+                LockSupport.parkNanos(DELETE_PAUSE_NANOS);
+            }
+        }
+    }
+
+    private static void deleteUnlessBusy(Path emptyFolder) throws IOException {
+        try {
+            Folders.delete(emptyFolder);
+        } catch (FileSystemException e) {
+            // Windows keeps a shell's current folder.
+        }
+    }
+
+    /** False for links and junctions. */
+    private static boolean isPlainFolder(Path entry) throws IOException {
+        BasicFileAttributes attributes =
+                Files.readAttributes(entry, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+        return attributes.isDirectory() && !attributes.isOther();
     }
 
     private static List<Path> list(Path folder) throws IOException {

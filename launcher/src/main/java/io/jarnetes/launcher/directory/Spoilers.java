@@ -19,7 +19,7 @@ public final class Spoilers {
     /**
      * Filters warnings about manifests: a missing mount would point at a challenge's wrong flag.
      */
-    public static List<String> harmless(Path dir, List<String> warnings) {
+    public static List<String> removeFrom(Path dir, List<String> warnings) {
         return !warnings.isEmpty() && ChallengeFiles.isChallenge(dir)
                 ? warnings.stream()
                         .filter(text -> !text.contains(ManifestReview.NOT_MOUNTED))

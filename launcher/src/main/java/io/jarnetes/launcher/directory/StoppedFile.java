@@ -37,7 +37,7 @@ public record StoppedFile(Path dataDir) {
 
     private void write(List<String> names) {
         try {
-            PrivateFile.write(file(), String.join("\n", names));
+            PrivateFile.writeDurably(file(), String.join("\n", names));
         } catch (IOException e) {
             throw new UserException(file() + " can't be written: " + Sentence.of(e), e);
         }

@@ -35,7 +35,7 @@ public final class ShellPrograms {
 
     private ShellPrograms() {}
 
-    public static void write(Path dir) throws IOException {
+    public static void write(Path dir, List<String> programs) throws IOException {
         String javaHome = System.getProperty("java.home");
         String jar = new File(System.getProperty("java.class.path")).getAbsolutePath();
         String head =
@@ -48,7 +48,7 @@ public final class ShellPrograms {
             head += WITHOUT_JAR;
         }
         Files.createDirectories(dir);
-        for (String program : List.of("jarnetes", "etcdctl", "etcdutl")) {
+        for (String program : programs) {
             String command = program.equals("jarnetes") ? "" : program;
             // Windows gets these too, for Git Bash.
             save(dir.resolve(program), head + "run_jar %s %s \"$@\"\n".formatted(program, command));

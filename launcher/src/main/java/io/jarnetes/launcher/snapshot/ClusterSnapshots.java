@@ -11,7 +11,7 @@ import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.ControlClient;
-import io.jarnetes.launcher.cluster.FaultPort;
+import io.jarnetes.launcher.cluster.ControlPort;
 import io.jarnetes.launcher.cluster.HealthCheck;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
@@ -194,7 +194,7 @@ public final class ClusterSnapshots {
             }
             if (up != null) {
                 invocation.out().println("restarting the control plane on the restored data");
-                up.send(FaultPort.RESTORE, List.of(staging.name()));
+                up.send(ControlPort.RESTORE, List.of(staging.name()));
             } else {
                 try (DataDirectory _ = DataDirectory.open(dir)) {
                     new Swap(dir).run(staging.name());

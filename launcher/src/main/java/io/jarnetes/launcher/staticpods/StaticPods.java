@@ -177,7 +177,7 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
                         ? before.pod()
                         : new StaticPod(
                                 manifest.running(),
-                                Spoilers.harmless(
+                                Spoilers.removeFrom(
                                         manifests.dir(),
                                         new ManifestReview(manifests).warnings(manifest)),
                                 time.clock());

@@ -222,20 +222,23 @@ public final class Diagnosis {
 
     /** Everything that is wrong, the root cause first; empty for a healthy cluster. */
     public List<Finding> findings() {
-        return shown(found.all());
+        return shown(found.all(), ChallengeFiles.isChallenge(seen.cures().dir()));
     }
 
     /** The findings that keep the cluster from becoming ready until somebody repairs it. */
     public List<Finding> causes() {
-        return shown(found.all().stream().filter(found::blocks).toList());
+        // A start that stalls before a challenge's set-up has nothing to hide.
+        return shown(
+                found.all().stream().filter(found::blocks).toList(),
+                ChallengeFiles.isBuilt(seen.cures().dir()));
     }
 
-    private List<Finding> shown(List<Finding> findings) {
+    private List<Finding> shown(List<Finding> findings, boolean onlySymptoms) {
         if (findings.isEmpty()) {
             return List.of();
         }
         Path dir = seen.cures().dir();
-        return ChallengeFiles.isChallenge(dir)
+        return onlySymptoms
                 ? List.of(Symptoms.ofComponents(dir, table().rows()))
                 : findings.stream().map(seen.cures()::connected).toList();
     }

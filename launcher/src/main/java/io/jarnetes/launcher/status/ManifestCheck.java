@@ -52,7 +52,7 @@ record ManifestCheck(Evidence seen, Findings found, Manifests manifests) {
     /** Remarks on files and fields that have no effect. */
     void warn(List<Manifest> files) {
         List<String> names = lines().stream().map(CommandLines.Line::component).toList();
-        Spoilers.harmless(manifests.dir(), new ManifestReview(manifests).warnings(files, names))
+        Spoilers.removeFrom(manifests.dir(), new ManifestReview(manifests).warnings(files, names))
                 .forEach(seen.table()::remark);
     }
 

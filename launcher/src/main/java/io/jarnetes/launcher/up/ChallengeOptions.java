@@ -4,7 +4,6 @@ import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.challenge.Challenge;
-import io.jarnetes.launcher.challenge.format.Folder;
 import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.text.UserException;
@@ -43,7 +42,7 @@ public final class ChallengeOptions {
                                 .formatted(flag, dir));
             }
         }
-        Challenge challenge = Challenge.read(Folder.unzip(ChallengeFiles.definition(dir)));
+        Challenge challenge = Challenge.stored(dir);
         if (!ChallengeFiles.isBuilt(dir)) {
             ChallengeFiles.removeCluster(dir);
         }

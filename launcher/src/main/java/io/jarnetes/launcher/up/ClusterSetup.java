@@ -135,7 +135,7 @@ public final class ClusterSetup {
         CommandLines lines =
                 new CommandLines(options, ports, directory.path(), directory.identity());
         Progress shown =
-                challenge ? new RunningChallenge.Discreet(directory.path(), progress) : progress;
+                challenge ? new RunningChallenge.QuietStart(directory.path(), progress) : progress;
         return new RunningCluster(directory, lines, options, workers, inLab, shown);
     }
 

@@ -3,7 +3,6 @@ package io.jarnetes.launcher.up;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.base.probe.ChallengeProbe;
 import io.jarnetes.base.probe.ChallengeProbe.Goal;
-import io.jarnetes.base.probe.ChallengeProbe.Words;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.challenge.Attempt;
 import io.jarnetes.launcher.challenge.Challenge;
@@ -22,7 +21,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /** A challenge inside {@code up}: its set-up, and its checks for the console and for commands. */
 final class RunningChallenge implements ChallengeProbe {
@@ -33,7 +31,7 @@ final class RunningChallenge implements ChallengeProbe {
 
     RunningChallenge(Path dir) {
         this.dir = dir;
-        this.challenge = Challenge.read(Folder.unzip(ChallengeFiles.definition(dir)));
+        this.challenge = Challenge.stored(dir);
         this.attempt =
                 Attempt.current(dir)
                         .orElseThrow(() ->
@@ -43,7 +41,7 @@ final class RunningChallenge implements ChallengeProbe {
     }
 
     /** Drops the notices of a start, because they would tell what the set-up has broken. */
-    record Discreet(Path dir, Progress shown) implements Progress {
+    record QuietStart(Path dir, Progress shown) implements Progress {
 
         @Override
         public void up(String what, String detail) {
@@ -66,14 +64,14 @@ final class RunningChallenge implements ChallengeProbe {
         CompletableFuture<Void> stop = stage.stop();
         try {
             // The jar or Java may have moved since the last start.
-            ShellPrograms.write(ChallengeFiles.programs(dir));
+            ShellPrograms.write(ChallengeFiles.programs(dir), ChallengeFiles.PROGRAMS);
         } catch (IOException e) {
             throw new UserException("the shell's launchers can't be written: " + Sentence.of(e), e);
         }
         if (ChallengeFiles.isBuilt(dir)) {
             stage.components().ready();
             new Settling(ready, shown).await(launched, stop, stage.staticPods()::awaitMirrors);
-        } else if (ready.await(launched, stop, shown, ReadyWait.failWith(""))) {
+        } else if (awaitHealthy(ready, launched, stop, shown)) {
             stage.components().ready();
             stage.staticPods().awaitMirrors(stop);
             challenge.setup().run(stage, challenge.goals());
@@ -84,6 +82,23 @@ final class RunningChallenge implements ChallengeProbe {
         return !stop.isDone();
     }
 
+    private boolean awaitHealthy(
+            ReadyWait ready, Instant launched, CompletableFuture<Void> stop, Progress shown) {
+        try {
+            return ready.await(launched, stop, shown, ReadyWait.failWith(""));
+        } catch (UserException e) {
+            throw challenge
+                    .folder()
+                    .yaml(Folder.DEFINITION)
+                    .find("cluster")
+                    .flatMap(cluster -> cluster.find("flags"))
+                    .map(flags ->
+                            new UserException(
+                                    flags.where() + ": with these flags, " + e.getMessage(), e))
+                    .orElse(e);
+        }
+    }
+
     String introduction() {
         return "this is the challenge %s, which is broken on purpose; `%s` shows the task"
                 .formatted(challenge.name(), command("start"));
@@ -92,12 +107,9 @@ final class RunningChallenge implements ChallengeProbe {
     @Override
     public Task task() {
         return new Task(
-                words(challenge.title()),
-                words(challenge.task()),
-                challenge.hints().stream()
-                        .limit(attempt.hintsUsed())
-                        .map(RunningChallenge::words)
-                        .toList(),
+                challenge.title().words(),
+                challenge.task().words(),
+                challenge.hints().stream().limit(attempt.hintsUsed()).map(Text::words).toList(),
                 challenge.hints().size(),
                 ReadyText.setVariables(dir, ShellSyntax.current(), name()),
                 command("solution"),
@@ -120,10 +132,7 @@ final class RunningChallenge implements ChallengeProbe {
         if (!Files.exists(DataDirectory.envFile(dir))) {
             return List.of();
         }
-        List<Goal> goals =
-                challenge.goals().evaluate(dir).stream()
-                        .map(goal -> new Goal(words(goal.text()), goal.met(), words(goal.reason())))
-                        .toList();
+        List<Goal> goals = challenge.goals().evaluate(dir);
         if (goals.stream().allMatch(Goal::met)) {
             attempt.recordSolved();
         }
@@ -133,9 +142,5 @@ final class RunningChallenge implements ChallengeProbe {
     @Override
     public void revealHints(int count) {
         attempt.recordHints(count);
-    }
-
-    private static Words words(@Nullable Text text) {
-        return text == null ? Words.NONE : new Words(text.english(), text.chinese());
     }
 }

@@ -188,8 +188,16 @@ public final class RunningCluster implements AutoCloseable {
             new Swap(directory.path()).run(staged);
             launched = Instant.now();
         });
-        Consumer<String> onStall = ReadyWait.failWith("the snapshot is restored, but ");
-        if (!readyWait().await(launched, stop, Progress.silent(), onStall)) {
+        // A challenge may have a second fault, which doesn't make the restore a failure.
+        CompletableFuture<Void> over = stop.copy();
+        Consumer<String> onStall =
+                ChallengeFiles.isChallenge(dataDir())
+                        ? _ -> over.complete(null)
+                        : ReadyWait.failWith("the snapshot is restored, but ");
+        if (!readyWait().await(launched, over, Progress.silent(), onStall)) {
+            if (!stop.isDone()) {
+                return;
+            }
             throw new UserException("the snapshot is restored, but the control plane was stopped");
         }
         // If the restore has unblocked the start, wait until jarnetes.env is written.

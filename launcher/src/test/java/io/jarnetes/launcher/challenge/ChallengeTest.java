@@ -61,7 +61,10 @@ class ChallengeTest {
         assertThat(challenge.title()).isEqualTo(new Text("Shop", "商店"));
         assertThat(challenge.task()).isEqualTo(new Text("Nobody comes.", "沒有客人。"));
         assertThat(challenge.hints())
-                .containsExactly(Text.of("Look."), Text.of("Read."), Text.of("Turn."));
+                .containsExactly(
+                        new Text("Look.", "Look."),
+                        new Text("Read.", "Read."),
+                        new Text("Turn.", "Turn."));
     }
 
     @Test

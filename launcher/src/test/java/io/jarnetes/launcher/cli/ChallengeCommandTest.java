@@ -118,11 +118,53 @@ class ChallengeCommandTest {
         env.remove("JARNETES_CHALLENGES_DIR");
         env.put(DataDirectory.VARIABLE, first.toString());
         assertThat(run("hint").output()).startsWith("second:");
+        try (DataDirectory _ = DataDirectory.open(first.resolveSibling("second"))) {
+            assertThat(run("solution").output()).startsWith("second:");
+            assertAsksForAName("reset");
+            try (DataDirectory _ = DataDirectory.open(first)) {
+                assertAsksForAName("solution");
+                assertAsksForAName("reset");
+            }
+        }
         try (DataDirectory _ = DataDirectory.open(first)) {
             assertThat(run("hint").output()).startsWith("first:");
             assertThat(run("stop", "second").output())
                     .startsWith("second isn't running")
                     .contains("first is still running");
+        }
+    }
+
+    private void assertAsksForAName(String verb) {
+        assertThatThrownBy(() -> run(verb))
+                .hasMessageContainingAll(verb + " first", verb + " second");
+    }
+
+    @Test
+    void aResetDoesNotChooseAmongStoppedChallenges() throws Exception {
+        started("first");
+        started("second");
+        assertAsksForAName("reset");
+    }
+
+    @Test
+    @EnabledOnOs({OS.LINUX, OS.MAC})
+    void aCopiedDirectoryMustBeNamedButAMovedOneNeedNot() throws Exception {
+        Path moved = Files.move(started("mine"), home.resolve("moved"));
+        assertThat(Attempt.current(moved).orElseThrow().isCopy()).isFalse();
+        Path copy = Files.createDirectory(home.resolve("jarnetes-challenges/copy"));
+        Files.move(ChallengeFiles.folder(moved), ChallengeFiles.folder(copy));
+        assertThatThrownBy(() -> run("start", teachersFolder("mine")))
+                .hasMessageContainingAll("copied from elsewhere", "start --data-dir");
+        env.put("JARNETES_CHALLENGES_DIR", home.resolve("mine/inner").toString());
+        assertThatThrownBy(() -> run("start", teachersFolder("mine")))
+                .hasMessageContaining("inside the challenge's folder");
+    }
+
+    @Test
+    void aResetSparesAClusterThatRunsInside() throws Exception {
+        try (DataDirectory _ = DataDirectory.open(started("mine").resolve("files/scratch"))) {
+            assertThatThrownBy(() -> run("reset"))
+                    .hasMessageContainingAll("would delete", "scratch");
         }
     }
 
@@ -213,7 +255,13 @@ class ChallengeCommandTest {
                 Files.createDirectory(dir.resolve("pki")).resolve("etcd"), outside);
         Files.writeString(dir.resolve("jarnetes.properties"), "apiserver-port=12345");
 
+        Path programs = Files.createDirectory(ChallengeFiles.programs(dir));
+        Files.createFile(programs.resolve("kubectl"));
+        Files.createFile(programs.resolve("jarnetes.cmd"));
+
         ChallengeFiles.removeCluster(dir);
+
+        assertThat(programs.toFile().list()).containsOnly("jarnetes.cmd");
 
         assertThat(dir.toFile().list()).containsOnly("challenge", "jarnetes.lock");
         assertThat(outside.toFile().list()).hasSize(FILES.size());

@@ -79,11 +79,11 @@ class ManifestsTest {
         edit("--v=0", "--cert-file=/wrong.crt");
         Files.copy(manifests().file(ETCD), manifests().folder().resolve("etcd.bak"));
         Path dir = manifests().dir();
-        assertThat(Spoilers.harmless(dir, warnings()))
+        assertThat(Spoilers.removeFrom(dir, warnings()))
                 .anyMatch(text -> text.contains("--cert-file"));
         Files.createDirectories(ChallengeFiles.folder(dir));
         Files.createFile(ChallengeFiles.definition(dir));
-        assertThat(Spoilers.harmless(dir, warnings()))
+        assertThat(Spoilers.removeFrom(dir, warnings()))
                 .singleElement()
                 .asString()
                 .contains("etcd.bak");

@@ -13,9 +13,12 @@ import java.util.stream.IntStream;
 /** One of a challenge's Markdown files. Only its headings and code fences have a meaning. */
 public final class Page {
 
-    private static final int HINTS = 3;
-    private static final Pattern FENCE =
+    public static final int HINTS = 3;
+
+    /** The groups are the margin, the fence and the language. */
+    public static final Pattern FENCE =
             Pattern.compile("([ \\t]*+)(`{3,}+|~{3,}+)\\s*+([^\\s`]*+)[^`]*");
+
     private static final Pattern TITLE = Pattern.compile(" {0,3}#[ \\t]++(.+)");
     private static final Pattern SECTION = Pattern.compile(" {0,3}##([ \\t].*)?");
 

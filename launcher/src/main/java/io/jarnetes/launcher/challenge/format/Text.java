@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.challenge.format;
 
+import io.jarnetes.base.probe.ChallengeProbe;
 import io.jarnetes.console.lessons.Language;
 import io.jarnetes.inspect.registry.Printable;
 
@@ -7,13 +8,8 @@ import io.jarnetes.inspect.registry.Printable;
 public record Text(String english, String chinese) {
 
     public Text {
-        english = printable(english);
-        chinese = printable(chinese);
-    }
-
-    /** A text that has no translation. */
-    public static Text of(String both) {
-        return new Text(both, both);
+        english = Printable.text(english);
+        chinese = Printable.text(chinese);
     }
 
     /** Reads one line from a map's key {@code text}, and its optional key {@code zh-TW}. */
@@ -30,12 +26,11 @@ public record Text(String english, String chinese) {
         return text;
     }
 
-    /** Escapes all control characters but line feeds and tabs. */
-    public static String printable(String text) {
-        return Printable.text(text);
+    public ChallengeProbe.Words words() {
+        return new ChallengeProbe.Words(english, chinese);
     }
 
     public String in(Language language) {
-        return language == Language.CHINESE ? chinese : english;
+        return language.choose(english, chinese);
     }
 }

@@ -88,7 +88,7 @@ public final class Baseline {
         Objects.requireNonNull(goals).prepare(this);
         try {
             Files.createDirectories(ChallengeFiles.folder(dir));
-            PrivateFile.write(file(dir), Json.bytes(saved));
+            PrivateFile.writeDurably(file(dir), Json.bytes(saved));
         } catch (IOException e) {
             throw new UserException(file(dir) + " can't be written: " + Sentence.of(e), e);
         }

@@ -54,7 +54,7 @@ final class Certificates {
                     authorities(cluster, profile).stream()
                             .filter(each -> cluster.baseline.isOriginal(profile.authority(), each))
                             .toList();
-            Symptom.OTHER_CA.unless(!original.isEmpty());
+            Shortfall.OTHER_CA.failUnless(!original.isEmpty());
             USES.stream()
                     .filter(use -> use.profile().equals(name))
                     .findFirst()
@@ -86,14 +86,14 @@ final class Certificates {
         String name = profile.name();
         PkiDirectory pki = cluster.pki.directory();
         Path kubeconfig = cluster.manifests.path(name, "kubeconfig").orElse(pki.kubeconfig(name));
-        Symptom.CREDENTIALS.unless(
+        Shortfall.CREDENTIALS.failUnless(
                 rules(cluster).acceptsKubeconfig(profile, kubeconfig, trusted), name);
         if (LeaderLease.COMPONENTS.contains(name) || name.startsWith("node-")) {
             new RunningCheck(name).require(cluster);
-            Symptom.OUTDATED.unless(
+            Shortfall.OUTDATED.failUnless(
                     !Launch.last(cluster.dir, Switches.NODES).hasChanged(kubeconfig), name);
         } else {
-            Symptom.CREDENTIALS.unless(
+            Shortfall.CREDENTIALS.failUnless(
                     rules(cluster)
                             .acceptsPair(profile, pki.certificate(name), pki.key(name), trusted),
                     name);
@@ -117,7 +117,7 @@ final class Certificates {
             Inspection cluster, String component, Use use, List<X509Certificate> trusted) {
         Path certificate = path(cluster, component, use.certificate());
         Path key = path(cluster, component, use.key());
-        Symptom.CREDENTIALS.unless(
+        Shortfall.CREDENTIALS.failUnless(
                 rules(cluster)
                         .acceptsPair(profile(cluster, use.profile()), certificate, key, trusted),
                 component);
@@ -125,7 +125,7 @@ final class Certificates {
 
     static void requireKubeconfig(Inspection cluster, String component, Path file) {
         Profile profile = profile(cluster, component);
-        Symptom.CREDENTIALS.unless(
+        Shortfall.CREDENTIALS.failUnless(
                 rules(cluster).acceptsKubeconfig(profile, file, authorities(cluster, profile)),
                 component);
     }
@@ -133,14 +133,14 @@ final class Certificates {
     static Path path(Inspection cluster, String component, String flag) {
         return cluster.manifests
                 .path(component, flag)
-                .orElseThrow(() -> Symptom.CREDENTIALS.found(component));
+                .orElseThrow(() -> Shortfall.CREDENTIALS.found(component));
     }
 
     private static Profile profile(Inspection cluster, String name) {
         return cluster.pki.profiles(List.of()).stream()
                 .filter(each -> each.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> Symptom.MISSING.unknown(name));
+                .orElseThrow(() -> Shortfall.MISSING.unknown(name));
     }
 
     private static List<X509Certificate> authorities(Inspection cluster, Profile profile) {

@@ -85,7 +85,7 @@ public final class Checks {
     private Rule not(Entry entry) {
         Rule rule = rule(entry);
         return cluster -> {
-            Unmet failure = cluster.failure(rule).orElseThrow(Symptom.NOT_YET::found);
+            Unmet failure = cluster.failure(rule).orElseThrow(Shortfall.NOT_YET::found);
             if (!failure.certain) {
                 throw failure;
             }

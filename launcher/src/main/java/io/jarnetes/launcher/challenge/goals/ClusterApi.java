@@ -59,9 +59,7 @@ public final class ClusterApi implements AutoCloseable {
      * @throws UnknownKind if there is no such resource
      */
     public Resource resource(String name) {
-        return Kinds.BUILT_IN
-                .named(name)
-                .or(() -> Kinds.with(Trees.objects(client().get(DEFINITIONS), "items")).named(name))
+        return Kinds.find(name, () -> Trees.objects(client().get(DEFINITIONS), "items"))
                 .orElseThrow(() -> new UnknownKind(name));
     }
 

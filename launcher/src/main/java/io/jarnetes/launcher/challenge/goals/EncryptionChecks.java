@@ -35,7 +35,7 @@ final class EncryptionChecks {
     }
 
     private static void requireEncrypted(Inspection cluster, String prefix, Optional<String> name) {
-        Path file = fileInEffect(cluster).orElseThrow(Symptom.NO_ENCRYPTION::found);
+        Path file = fileInEffect(cluster).orElseThrow(Shortfall.NO_ENCRYPTION::found);
         String root = ExtraArgs.etcdPrefix(cluster.pki.options().components()) + "/";
         try (Encryption encryption = Encryption.read(file)) {
             long count =
@@ -44,7 +44,7 @@ final class EncryptionChecks {
                                     etcd.forEach(
                                             prefix,
                                             (key, value) ->
-                                                    Symptom.NOT_ENCRYPTED.unless(
+                                                    Shortfall.NOT_ENCRYPTED.failUnless(
                                                             UnreadableValues.transformer(
                                                                             encryption, root, key)
                                                                     .filter(by ->
@@ -54,10 +54,10 @@ final class EncryptionChecks {
                                                                     .isPresent(),
                                                             prefix)));
             if (count == 0) {
-                throw Symptom.NO_VALUES.unknown(prefix);
+                throw Shortfall.NO_VALUES.unknown(prefix);
             }
         } catch (IOException e) {
-            throw Symptom.OUTDATED.unknown(Inspection.API_SERVER);
+            throw Shortfall.OUTDATED.unknown(Inspection.API_SERVER);
         }
     }
 
@@ -85,8 +85,8 @@ final class EncryptionChecks {
             }
         });
         return cluster -> {
-            Path file = fileInEffect(cluster).orElseThrow(Symptom.NO_ENCRYPTION::unknown);
-            Symptom.OLD_KEY.unless(
+            Path file = fileInEffect(cluster).orElseThrow(Shortfall.NO_ENCRYPTION::unknown);
+            Shortfall.OLD_KEY.failUnless(
                     secrets(file).stream()
                             .noneMatch(key -> cluster.baseline.matches(subject, key.getValue())));
         };
@@ -98,7 +98,7 @@ final class EncryptionChecks {
         RunningCheck.requireManifest(cluster, Inspection.API_SERVER);
         Optional<Path> file = cluster.manifests.path(Inspection.API_SERVER, Manifests.ENCRYPTION);
         if (file.isPresent() && !metrics.contains("hash=\"sha256:" + Launch.digest(file.get()))) {
-            throw Symptom.OUTDATED.unknown(Inspection.API_SERVER);
+            throw Shortfall.OUTDATED.unknown(Inspection.API_SERVER);
         }
         return file;
     }

@@ -33,10 +33,10 @@ final class EtcdChecks {
 
     private static void etcdTakesWrites(Inspection cluster) {
         EtcdMember current = EtcdMember.requireQuorum(cluster);
-        Symptom.NO_WRITES.unless(!current.hasAlarm());
+        Shortfall.NO_WRITES.failUnless(!current.hasAlarm());
         for (EtcdMember each : EtcdMember.answering(cluster)) {
             long quota = each.metric("etcd_server_quota_backend_bytes");
-            Symptom.NEARLY_FULL.unless(
+            Shortfall.NEARLY_FULL.failUnless(
                     quota <= 0 || (double) each.databaseBytes() < FULL * (double) quota,
                     each.name());
         }
@@ -56,7 +56,7 @@ final class EtcdChecks {
         try (StoreProbe etcd = new StoreProbe(config, cluster.limit)) {
             etcd.checkAccess(root + "/health");
         } catch (ClientException e) {
-            throw ClientException.isDenial(e.text()) ? Symptom.NO_WRITES.found() : e;
+            throw ClientException.isDenial(e.text()) ? Shortfall.NO_WRITES.found() : e;
         }
     }
 
@@ -65,7 +65,7 @@ final class EtcdChecks {
         ObjectNode trial = Json.of("metadata", Json.of("name", "jarnetes-check"));
         if (RequestChecks.isAdmitted(cluster, Resource.CONFIG_MAPS, "kube-system", trial)
                 .isEmpty()) {
-            throw Symptom.NO_WRITES.unknown();
+            throw Shortfall.NO_WRITES.unknown();
         }
     }
 
@@ -77,12 +77,12 @@ final class EtcdChecks {
             List<EtcdMember> ours = EtcdMember.all(cluster);
             cluster.requireAll(
                     ours.stream().<Rule>map(each -> new RunningCheck(each.name())).toList());
-            Symptom.NOT_VOTING.unless(
+            Shortfall.NOT_VOTING.failUnless(
                     listed.size() <= ours.size()
                             && listed.stream()
                                     .noneMatch(each -> each.learner() || each.name().isEmpty()));
-            Symptom.DISAGREE.unless(areOneCluster(listed, ours));
-            Symptom.MEMBERS.unless(bounds.contains(listed.size()), listed.size());
+            Shortfall.DISAGREE.failUnless(areOneCluster(listed, ours));
+            Shortfall.MEMBERS.failUnless(bounds.contains(listed.size()), listed.size());
         };
     }
 
@@ -115,12 +115,13 @@ final class EtcdChecks {
             boolean matches = found.isPresent() && (wanted.isEmpty() || wanted.equals(found));
             // Without a quorum, a member may lack a value only because it is behind.
             if (current.isEmpty() && (absent || !matches)) {
-                throw Symptom.NO_QUORUM.unknown();
+                throw Shortfall.NO_QUORUM.unknown();
             }
             if (absent) {
-                Symptom.KEY_EXISTS.unless(found.isEmpty(), name);
+                Shortfall.KEY_EXISTS.failUnless(found.isEmpty(), name);
             } else {
-                (found.isEmpty() ? Symptom.NO_KEY : Symptom.DIFFERENT).unless(matches, name);
+                (found.isEmpty() ? Shortfall.NO_KEY : Shortfall.DIFFERENT)
+                        .failUnless(matches, name);
             }
         };
     }
@@ -130,7 +131,7 @@ final class EtcdChecks {
                 .max(
                         Comparator.comparingLong(
                                 each -> each.metric("etcd_server_proposals_applied_total")))
-                .orElseThrow(Symptom.NO_QUORUM::unknown);
+                .orElseThrow(Shortfall.NO_QUORUM::unknown);
     }
 
     static Rule database(Entry entry) {
@@ -142,7 +143,7 @@ final class EtcdChecks {
                                 .<Rule>map(each ->
                                         _ -> {
                                             long bytes = each.databaseBytes();
-                                            Symptom.DATABASE.unless(
+                                            Shortfall.DATABASE.failUnless(
                                                     bounds.contains(bytes), each.name(), bytes);
                                         })
                                 .toList());

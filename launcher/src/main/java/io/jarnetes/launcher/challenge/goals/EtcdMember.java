@@ -61,7 +61,7 @@ record EtcdMember(Inspection cluster, Member member) {
     }
 
     static EtcdMember requireQuorum(Inspection cluster) {
-        return current(cluster).orElseThrow(Symptom.NO_QUORUM::unknown);
+        return current(cluster).orElseThrow(Shortfall.NO_QUORUM::unknown);
     }
 
     static List<EtcdMember> answering(Inspection cluster) {
@@ -92,13 +92,13 @@ record EtcdMember(Inspection cluster, Member member) {
                                         cluster.pki.directory(),
                                         cluster.limit));
                     } catch (IllegalStateException e) {
-                        throw Symptom.NO_ACCESS.unknown();
+                        throw Shortfall.NO_ACCESS.unknown();
                     }
                 });
     }
 
     private Answer ask(String path) {
-        Unmet silent = Symptom.SILENT.unknown(name());
+        Unmet silent = Shortfall.SILENT.unknown(name());
         if (!cluster.runs(name())) {
             throw silent;
         }
@@ -113,7 +113,7 @@ record EtcdMember(Inspection cluster, Member member) {
     Answer metrics() {
         Answer metrics = ask("/metrics");
         if (!metrics.ok()) {
-            throw Symptom.SILENT.unknown(name());
+            throw Shortfall.SILENT.unknown(name());
         }
         return metrics;
     }
@@ -127,7 +127,7 @@ record EtcdMember(Inspection cluster, Member member) {
     }
 
     void requireCurrent() {
-        Symptom.LEADERLESS.unless(
+        Shortfall.LEADERLESS.failUnless(
                 metric("etcd_server_has_leader") == 1
                         && cluster.majorityRuns()
                         && ask("/health?exclude=NOSPACE&exclude=CORRUPT").ok(),
@@ -157,7 +157,7 @@ record EtcdMember(Inspection cluster, Member member) {
         try (MemberReader reader = connectAsRoot(pki)) {
             return reading.apply(reader);
         } catch (IOException | CertificateEncodingException e) {
-            throw Symptom.NO_ACCESS.unknown();
+            throw Shortfall.NO_ACCESS.unknown();
         }
     }
 

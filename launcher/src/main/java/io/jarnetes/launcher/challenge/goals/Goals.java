@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.challenge.goals;
 
+import io.jarnetes.base.probe.ChallengeProbe;
 import io.jarnetes.launcher.challenge.format.Entry;
 import io.jarnetes.launcher.challenge.format.Folder;
 import io.jarnetes.launcher.challenge.format.Text;
@@ -7,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** The goals of a challenge. The last one is the same for all: that the cluster is still there. */
 public final class Goals {
@@ -22,16 +22,6 @@ public final class Goals {
         @Override
         public void require(Inspection cluster) {
             cluster.requireAll(checks.stream().map(check -> check.rule).toList());
-        }
-    }
-
-    /**
-     * @param reason the symptom of the first check that fails; null if the goal is met
-     */
-    public record Result(Text text, @Nullable Text reason) {
-
-        public boolean met() {
-            return reason == null;
         }
     }
 
@@ -53,7 +43,7 @@ public final class Goals {
         }
         Rule same =
                 cluster ->
-                        Symptom.OTHER_CLUSTER.unless(
+                        Shortfall.OTHER_CLUSTER.failUnless(
                                 cluster.uid().equals(cluster.baseline.clusterUid()));
         goals.add(new Goal(SAME_CLUSTER, List.of(new Check(same, List.of()))));
         return new Goals(goals);
@@ -68,10 +58,14 @@ public final class Goals {
     }
 
     /** Judges all goals in parallel, on the cluster that runs on a data directory. */
-    public List<Result> evaluate(Path dir) {
-        List<Result> results = new ArrayList<>();
+    public List<ChallengeProbe.Goal> evaluate(Path dir) {
+        List<ChallengeProbe.Goal> results = new ArrayList<>();
         for (Optional<Text> reason : Inspection.judge(dir, Baseline.read(dir), goals)) {
-            results.add(new Result(goals.get(results.size()).text(), reason.orElse(null)));
+            results.add(
+                    new ChallengeProbe.Goal(
+                            goals.get(results.size()).text().words(),
+                            reason.isEmpty(),
+                            reason.map(Text::words).orElse(ChallengeProbe.Words.NONE)));
         }
         return results;
     }

@@ -10,7 +10,6 @@ import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.challenge.format.Text;
 import io.jarnetes.launcher.cluster.CommandLines;
-import io.jarnetes.launcher.directory.MemberList;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.directory.StatusFile;
 import io.jarnetes.launcher.keys.ClusterPki;
@@ -109,11 +108,11 @@ final class Inspection implements AutoCloseable {
         } catch (Unmet e) {
             return Optional.of(e);
         } catch (ApiException e) {
-            return Optional.of(Symptom.NO_API.unknown());
+            return Optional.of(Shortfall.NO_API.unknown());
         } catch (ClientException e) {
-            return Optional.of(Symptom.UNREADABLE.unknown("etcd"));
+            return Optional.of(Shortfall.UNREADABLE.unknown("etcd"));
         } catch (UserException | TlsException | PkiException e) {
-            return Optional.of(Symptom.NO_ACCESS.unknown());
+            return Optional.of(Shortfall.NO_ACCESS.unknown());
         }
     }
 
@@ -189,8 +188,7 @@ final class Inspection implements AutoCloseable {
     }
 
     boolean majorityRuns() {
-        List<String> voters = pki.lines().voters();
-        return MemberList.isQuorum(voters.stream().filter(this::runs).count(), voters.size());
+        return pki.lines().majorityRuns(this::runs);
     }
 
     private ClusterApi connection() {
@@ -206,9 +204,9 @@ final class Inspection implements AutoCloseable {
     /** See {@link ClusterApi#uid}. */
     String uid() {
         if (!runs(API_SERVER) || !majorityRuns()) {
-            throw Symptom.NO_API.unknown();
+            throw Shortfall.NO_API.unknown();
         }
-        return promptly("uid", Symptom.NO_API.unknown(), connection()::uid);
+        return promptly("uid", Shortfall.NO_API.unknown(), connection()::uid);
     }
 
     /** Fails unless the API server reaches a quorum, because some answers come from its caches. */
@@ -224,18 +222,16 @@ final class Inspection implements AutoCloseable {
     /** A request that the API server answers without etcd. */
     Answer getWithoutEtcd(String path) {
         ApiProbe api = connection().probe;
-        Answer answer = promptly(path, Symptom.NO_API.unknown(), () -> api.ask(path));
+        Answer answer = promptly(path, Shortfall.NO_API.unknown(), () -> api.ask(path));
         if (!answer.ok()) {
-            throw Symptom.NO_API.unknown();
+            throw Shortfall.NO_API.unknown();
         }
         return answer;
     }
 
     Resource resource(String kind) {
-        return Kinds.BUILT_IN
-                .named(kind)
-                .or(() -> Kinds.with(definitions()).named(kind))
-                .orElseThrow(() -> Symptom.UNKNOWN_KIND.unknown(kind));
+        return Kinds.find(kind, this::definitions)
+                .orElseThrow(() -> Shortfall.UNKNOWN_KIND.unknown(kind));
     }
 
     /** Whether the set-up made a CRD for this kind, which is gone now, with all its objects. */
@@ -263,7 +259,7 @@ final class Inspection implements AutoCloseable {
     private List<ObjectNode> items(String path, String name) {
         Answer answer = get(path);
         if (!answer.ok()) {
-            throw Symptom.UNREADABLE.unknown(name);
+            throw Shortfall.UNREADABLE.unknown(name);
         }
         return answer.items();
     }
@@ -279,14 +275,14 @@ final class Inspection implements AutoCloseable {
             return Optional.empty();
         }
         if (!answer.ok()) {
-            throw Symptom.UNREADABLE.unknown(object);
+            throw Shortfall.UNREADABLE.unknown(object);
         }
         return Optional.of(KubeObject.of(answer.json()));
     }
 
     /** An object whose content is judged. Deleting it meets neither a check nor its opposite. */
     KubeObject object(ObjectRef object) {
-        return find(object).orElseThrow(() -> Symptom.MISSING.unknown(object));
+        return find(object).orElseThrow(() -> Shortfall.MISSING.unknown(object));
     }
 
     @Override

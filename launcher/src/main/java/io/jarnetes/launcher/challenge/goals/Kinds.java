@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -98,6 +99,11 @@ final class Kinds {
                 .findFirst()
                 .map(type -> type.subresources().stream().map(each -> each.name()).toList())
                 .orElse(List.of("status", "scale"));
+    }
+
+    /** Asks for the CRDs only if the kind isn't built in. */
+    static Optional<Resource> find(String name, Supplier<List<ObjectNode>> definitions) {
+        return BUILT_IN.named(name).or(() -> with(definitions.get()).named(name));
     }
 
     Optional<Resource> named(String name) {

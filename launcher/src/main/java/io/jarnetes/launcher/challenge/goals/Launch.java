@@ -32,21 +32,18 @@ public final class Launch {
 
     private static final long MAX_FILE_BYTES = 1 << 20;
 
-    private final Path dir;
     private final ObjectNode saved;
 
-    private Launch(Path dir, ObjectNode saved) {
-        this.dir = dir;
+    private Launch(ObjectNode saved) {
         this.saved = saved;
     }
 
     /** Call this just before the component starts. */
     public static void record(Path dir, CommandLines.Line line) {
-        ObjectNode saved =
-                Json.of("time", Instant.now().toString(), "args", digest(dir, line.args()));
+        ObjectNode saved = Json.of("time", Instant.now().toString(), "args", digest(line.args()));
         for (String arg : line.args()) {
             if (arg.matches(READ_ONCE)) {
-                Trees.child(saved, "files").put(portable(dir, arg), digestOfFile(arg));
+                Trees.child(saved, "files").put(arg, digestOfFile(arg));
             }
         }
         Path file = file(dir, line.component());
@@ -60,9 +57,9 @@ public final class Launch {
 
     static Launch last(Path dir, String component) {
         try {
-            return new Launch(dir, Json.parse(Files.readAllBytes(file(dir, component))));
+            return new Launch(Json.parse(Files.readAllBytes(file(dir, component))));
         } catch (IOException | IllegalArgumentException e) {
-            return new Launch(dir, Trees.object());
+            return new Launch(Trees.object());
         }
     }
 
@@ -77,15 +74,14 @@ public final class Launch {
     /** Whether it has these arguments, and their files as they are now, apart from kubeconfigs. */
     boolean uses(List<String> args) {
         return saved.isEmpty()
-                || (Trees.text(saved, "args").equals(digest(dir, args))
+                || (Trees.text(saved, "args").equals(digest(args))
                         && args.stream()
                                 .filter(arg -> !arg.startsWith(KUBECONFIG))
                                 .noneMatch(this::hasChanged));
     }
 
     boolean names(Path kubeconfig) {
-        return saved.isEmpty()
-                || Trees.present(saved, "files", portable(dir, KUBECONFIG + kubeconfig));
+        return saved.isEmpty() || Trees.present(saved, "files", KUBECONFIG + kubeconfig);
     }
 
     boolean hasChanged(Path kubeconfig) {
@@ -93,13 +89,8 @@ public final class Launch {
     }
 
     private boolean hasChanged(String arg) {
-        return Trees.present(saved, "files", portable(dir, arg))
-                && !Trees.text(saved, "files", portable(dir, arg)).equals(digestOfFile(arg));
-    }
-
-    /** Another process may have the data directory at another path, as in the tools shell. */
-    private static String portable(Path dir, String args) {
-        return args.replace("=" + dir.toAbsolutePath().normalize(), "=DIR");
+        return Trees.present(saved, "files", arg)
+                && !Trees.text(saved, "files", arg).equals(digestOfFile(arg));
     }
 
     private static String digestOfFile(String arg) {
@@ -110,8 +101,8 @@ public final class Launch {
         }
     }
 
-    private static String digest(Path dir, List<String> args) {
-        return Digests.sha256Hex(portable(dir, String.join("\0", args)));
+    private static String digest(List<String> args) {
+        return Digests.sha256Hex(String.join("\0", args));
     }
 
     static String digest(Path file) {

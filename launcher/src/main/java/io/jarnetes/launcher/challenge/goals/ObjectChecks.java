@@ -19,14 +19,14 @@ record ObjectChecks(Checks checks) {
         ObjectRef object = checks.object(entry.keys("object", "namespace"));
         return cluster -> {
             Optional<KubeObject> found = cluster.find(object);
-            Symptom.MISSING.unless(found.isPresent(), object);
-            Symptom.TERMINATING.unless(!found.orElseThrow().deleting(), object);
+            Shortfall.MISSING.failUnless(found.isPresent(), object);
+            Shortfall.TERMINATING.failUnless(!found.orElseThrow().deleting(), object);
         };
     }
 
     Rule absent(Entry entry) {
         ObjectRef object = checks.object(entry.keys("object", "namespace"));
-        return cluster -> Symptom.EXISTS.unless(cluster.find(object).isEmpty(), object);
+        return cluster -> Shortfall.EXISTS.failUnless(cluster.find(object).isEmpty(), object);
     }
 
     Rule kept(Entry entry) {
@@ -37,7 +37,7 @@ record ObjectChecks(Checks checks) {
                 baseline -> baseline.record(subject, baseline.original(object, entry).uid()));
         return cluster -> {
             exists.require(cluster);
-            Symptom.REPLACED.unless(
+            Shortfall.REPLACED.failUnless(
                     cluster.baseline.matches(subject, cluster.object(object).uid()), object);
         };
     }
@@ -68,10 +68,10 @@ record ObjectChecks(Checks checks) {
         return cluster -> {
             KubeObject found = cluster.object(object);
             if (found.deleting()) {
-                throw Symptom.TERMINATING.unknown(object);
+                throw Shortfall.TERMINATING.unknown(object);
             }
             List<String> values = path.values(found).orElse(List.of());
-            Symptom.CHANGED.unless(
+            Shortfall.CHANGED.failUnless(
                     !values.isEmpty()
                             && cluster.baseline.matches(subject, String.join("\0", values)),
                     object);
@@ -86,11 +86,11 @@ record ObjectChecks(Checks checks) {
         return cluster -> {
             List<String> values =
                     path.values(cluster.object(object))
-                            .orElseThrow(() -> Symptom.DIFFERENT.unknown(object));
+                            .orElseThrow(() -> Shortfall.DIFFERENT.unknown(object));
             try {
-                Symptom.DIFFERENT.unless(wanted.test(values), object);
+                Shortfall.DIFFERENT.failUnless(wanted.test(values), object);
             } catch (RegexpException tooSlow) {
-                throw Symptom.DIFFERENT.unknown(object);
+                throw Shortfall.DIFFERENT.unknown(object);
             }
         };
     }
@@ -138,7 +138,7 @@ record ObjectChecks(Checks checks) {
                     cluster.wasUninstalled(kind)
                             ? 0
                             : cluster.list(cluster.resource(kind), namespace, query).size();
-            Symptom.COUNT.unless(bounds.contains(found), kind, found);
+            Shortfall.COUNT.failUnless(bounds.contains(found), kind, found);
         };
     }
 

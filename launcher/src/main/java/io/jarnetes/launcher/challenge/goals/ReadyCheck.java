@@ -46,7 +46,7 @@ record ReadyCheck(Inspection cluster, ObjectRef name, KubeObject object, int rep
     }
 
     private void require(String plural) {
-        Symptom.TERMINATING.unless(!object.deleting(), name);
+        Shortfall.TERMINATING.failUnless(!object.deleting(), name);
         int wanted = Workload.replicasOf(object);
         switch (plural) {
             case "deployments" ->
@@ -68,10 +68,10 @@ record ReadyCheck(Inspection cluster, ObjectRef name, KubeObject object, int rep
                                 && status("numberAvailable") >= nodes);
             }
             case "services" -> hasEndpoints();
-            case "pods" -> Symptom.NOT_READY.unless(isLive(new Pod(object)), name);
-            case "nodes" -> Symptom.NOT_READY.unless(nodeWorks(cluster, object.name()), name);
-            case "jobs" -> Symptom.NOT_READY.unless(object.conditionTrue("Complete"), name);
-            default -> Symptom.NOT_READY.unless(isBound(), name);
+            case "pods" -> Shortfall.NOT_READY.failUnless(isLive(new Pod(object)), name);
+            case "nodes" -> Shortfall.NOT_READY.failUnless(nodeWorks(cluster, object.name()), name);
+            case "jobs" -> Shortfall.NOT_READY.failUnless(object.conditionTrue("Complete"), name);
+            default -> Shortfall.NOT_READY.failUnless(isBound(), name);
         }
     }
 
@@ -84,9 +84,9 @@ record ReadyCheck(Inspection cluster, ObjectRef name, KubeObject object, int rep
                 livePods(Workload.selectorOf(object))
                         .filter(pod -> pod.controller() != null)
                         .count();
-        Symptom.READY_PODS.unless(
+        Shortfall.READY_PODS.failUnless(
                 live >= wanted && wanted >= replicas, name, Math.min(live, wanted));
-        Symptom.ROLLING.unless(
+        Shortfall.ROLLING.failUnless(
                 complete && object.observedGeneration() >= object.generation(), name);
         requireController(object.kind().toLowerCase(Locale.ROOT));
         if (object.kind().equals("Deployment")) {
@@ -117,7 +117,7 @@ record ReadyCheck(Inspection cluster, ObjectRef name, KubeObject object, int rep
                                         : LabelSelector.ofLabels(selector))
                         .filter(pod -> addresses.contains(pod.podIp()))
                         .count();
-        Symptom.READY_PODS.unless(live >= replicas, name, live);
+        Shortfall.READY_PODS.failUnless(live >= replicas, name, live);
         requireController("endpointslice");
     }
 
@@ -135,9 +135,9 @@ record ReadyCheck(Inspection cluster, ObjectRef name, KubeObject object, int rep
     private void requireController(String controller) {
         Optional<Unmet> failure = cluster.failure(new RunningCheck("kube-controller-manager"));
         if (failure.isPresent()) {
-            throw new Unmet(Symptom.STALE.text(name), failure.get().certain);
+            throw new Unmet(Shortfall.STALE.text(name), failure.get().certain);
         }
-        Symptom.STALE.unless(
+        Shortfall.STALE.failUnless(
                 ExtraArgs.enablesController(cluster.pki.options().components(), controller), name);
     }
 

@@ -62,8 +62,8 @@ record RequestChecks(Checks checks, Folder folder) {
                                             groups,
                                             "resourceAttributes",
                                             attributes));
-            (wanted ? Symptom.FORBIDDEN : Symptom.ALLOWED)
-                    .unless(allowed == wanted, user, verb, kind);
+            (wanted ? Shortfall.FORBIDDEN : Shortfall.ALLOWED)
+                    .failUnless(allowed == wanted, user, verb, kind);
         };
     }
 
@@ -97,9 +97,9 @@ record RequestChecks(Checks checks, Folder folder) {
             Resource resource = cluster.resource(kind);
             boolean admitted =
                     isAdmitted(cluster, resource, namespace, object)
-                            .orElseThrow(() -> Symptom.REFUSED.unknown(resource.kind()));
-            (wanted ? Symptom.REFUSED : Symptom.ADMITTED)
-                    .unless(admitted == wanted, resource.kind());
+                            .orElseThrow(() -> Shortfall.REFUSED.unknown(resource.kind()));
+            (wanted ? Shortfall.REFUSED : Shortfall.ADMITTED)
+                    .failUnless(admitted == wanted, resource.kind());
         };
     }
 

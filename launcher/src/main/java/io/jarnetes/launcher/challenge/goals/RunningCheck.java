@@ -31,12 +31,12 @@ record RunningCheck(String name) implements Rule {
     }
 
     private void judge(Inspection cluster) {
-        Symptom.NOT_WORKING.unless(cluster.runs(name), name);
+        Shortfall.NOT_WORKING.failUnless(cluster.runs(name), name);
         if (name.startsWith("node-")) {
             if (!cluster.pki.nodes().contains(name)) {
-                throw Symptom.MISSING.unknown(name);
+                throw Shortfall.MISSING.unknown(name);
             }
-            Symptom.NOT_WORKING.unless(ReadyCheck.nodeWorks(cluster, name), name);
+            Shortfall.NOT_WORKING.failUnless(ReadyCheck.nodeWorks(cluster, name), name);
             return;
         }
         if (name.startsWith("etcd-")) {
@@ -50,7 +50,7 @@ record RunningCheck(String name) implements Rule {
     }
 
     static void requireManifest(Inspection cluster, String name) {
-        Symptom.OUTDATED.unless(
+        Shortfall.OUTDATED.failUnless(
                 cluster.manifests
                         .find(name)
                         .filter(Manifest::isValid)
@@ -65,18 +65,18 @@ record RunningCheck(String name) implements Rule {
                 EtcdMember.all(cluster).stream()
                         .filter(each -> each.name().equals(name))
                         .findFirst()
-                        .orElseThrow(() -> Symptom.NO_MEMBER.unknown(name));
+                        .orElseThrow(() -> Shortfall.NO_MEMBER.unknown(name));
         member.requireCurrent();
-        Symptom.OUTDATED.unless(MemberData.exists(member.member().folder()), name);
+        Shortfall.OUTDATED.failUnless(MemberData.exists(member.member().folder()), name);
         Certificates.requirePairs(cluster, name);
     }
 
     private void apiServer(Inspection cluster) {
         Answer ready = cluster.get(ApiProbe.READY);
         if (ready.code() == 0) {
-            throw Symptom.NO_API.unknown();
+            throw Shortfall.NO_API.unknown();
         }
-        Symptom.NOT_WORKING.unless(ready.ok(), name);
+        Shortfall.NOT_WORKING.failUnless(ready.ok(), name);
         Certificates.requirePairs(cluster, name);
         var _ = EncryptionChecks.fileInEffect(cluster);
     }
@@ -84,7 +84,7 @@ record RunningCheck(String name) implements Rule {
     private void elected(Inspection cluster) {
         Launch launch = Launch.last(cluster.dir, name);
         boolean elects = cluster.pki.options().components().holdsLease(name);
-        Symptom.NOT_WORKING.unless(
+        Shortfall.NOT_WORKING.failUnless(
                 elects ? leads(cluster, launch.time()) : isHealthy(cluster), name);
         cluster.manifests
                 .path(name, "kubeconfig")
@@ -95,7 +95,7 @@ record RunningCheck(String name) implements Rule {
                     if (changed || !elects) {
                         Certificates.requireKubeconfig(cluster, name, file);
                     }
-                    Symptom.OUTDATED.unless(elects || !changed, name);
+                    Shortfall.OUTDATED.failUnless(elects || !changed, name);
                 });
     }
 

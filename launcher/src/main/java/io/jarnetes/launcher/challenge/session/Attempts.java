@@ -26,6 +26,9 @@ public final class Attempts {
     private final Path root;
     private final Path here;
 
+    /** The current folder, or its parent if it is a teacher's, which is handed to others. */
+    private final Path workplace;
+
     /**
      * @param given the value of {@code --data-dir}, which rules out all other directories
      * @param here the current folder
@@ -33,14 +36,17 @@ public final class Attempts {
     public Attempts(@Nullable Path given, Map<String, String> env, Path here) {
         this.given = given;
         this.here = here;
+        this.workplace = Original.isFolder(here.toString()) ? here.resolve("..").normalize() : here;
         String named = env.getOrDefault(DataDirectory.VARIABLE, "");
         // Without the variable, this is the current folder, which may be a challenge's too.
-        Path dir = here.resolve(named).normalize();
+        Path dir = named.isEmpty() ? workplace : here.resolve(named).normalize();
         this.connected = ChallengeFiles.isChallenge(dir) ? dir : null;
         String chosen = env.getOrDefault(ROOT_VARIABLE, "");
         this.root =
                 chosen.isEmpty()
-                        ? rootAbove(connected).or(() -> rootAbove(here)).orElse(here.resolve(ROOT))
+                        ? rootAbove(connected)
+                                .or(() -> rootAbove(workplace))
+                                .orElse(workplace.resolve(ROOT))
                         : here.resolve(chosen).normalize();
     }
 
@@ -55,7 +61,7 @@ public final class Attempts {
 
     private Stream<Path> nearby() {
         Stream<Path> usual =
-                Stream.of(root, here.resolve(ROOT)).distinct().flatMap(Attempts::children);
+                Stream.of(root, workplace.resolve(ROOT)).distinct().flatMap(Attempts::children);
         return Stream.concat(Stream.ofNullable(connected), usual).distinct();
     }
 
@@ -91,7 +97,7 @@ public final class Attempts {
     Optional<Attempt> find(String word) {
         String path = here.resolve(word).normalize().toString();
         List<Attempt> found =
-                dirs().flatMap(dir -> Attempt.current(dir).stream())
+                current()
                         .filter(each ->
                                 word.isEmpty()
                                         || each.name().equals(word)
@@ -105,6 +111,35 @@ public final class Attempts {
 
     Attempt require(String word) {
         return find(word).orElseThrow(() -> new UserException(whyNotFound(word)));
+    }
+
+    private Stream<Attempt> current() {
+        return dirs().flatMap(dir -> Attempt.current(dir).stream());
+    }
+
+    /**
+     * The other challenges that a command without a name could mean.
+     *
+     * @param withStopped whether to count those that the student may just have stopped
+     */
+    List<Attempt> alternativesTo(Attempt found, boolean withStopped) {
+        List<Attempt> others = current().filter(each -> !each.dir().equals(found.dir())).toList();
+        if (found.dir().equals(connected)) {
+            return others.stream()
+                    .filter(each -> each.started().isAfter(found.started()))
+                    .filter(each -> withStopped || each.runs())
+                    .toList();
+        }
+        return others.stream()
+                .filter(each ->
+                        each.runs()
+                                || (withStopped && (each.dir().equals(connected) || !found.runs())))
+                .toList();
+    }
+
+    /** Whether the user has chosen this directory, by its flag or by connecting the shell. */
+    boolean isChosen(Path dir) {
+        return given != null || dir.equals(connected);
     }
 
     private String whyNotFound(String word) {

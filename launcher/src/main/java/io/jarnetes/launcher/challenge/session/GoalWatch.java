@@ -1,18 +1,22 @@
 package io.jarnetes.launcher.challenge.session;
 
-import io.jarnetes.launcher.challenge.Verdict;
+import io.jarnetes.base.Load;
+import io.jarnetes.console.Verdict;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** Repeats a check until its result can be trusted. */
 final class GoalWatch {
 
+    private static final Duration POLL = Duration.ofMillis(300);
     private static final Duration QUIET = Duration.ofSeconds(2);
 
     /** For a cluster that may only be starting. */
@@ -24,14 +28,24 @@ final class GoalWatch {
     private final Supplier<List<Verdict>> check;
     private final Runnable pause;
     private final LongSupplier nanos;
+    private final UnaryOperator<Duration> stretch;
 
     /** How long the solution took to show its effect. A wrong repair gets that time too. */
     private long delayNanos;
 
-    GoalWatch(Supplier<List<Verdict>> check, Runnable pause, LongSupplier nanos) {
+    GoalWatch(Supplier<List<Verdict>> check) {
+        this(check, () -> LockSupport.parkNanos(POLL.toNanos()), System::nanoTime, Load::stretch);
+    }
+
+    GoalWatch(
+            Supplier<List<Verdict>> check,
+            Runnable pause,
+            LongSupplier nanos,
+            UnaryOperator<Duration> stretch) {
         this.check = check;
         this.pause = pause;
         this.nanos = nanos;
+        this.stretch = stretch;
     }
 
     static boolean passes(List<Verdict> goals) {
@@ -66,7 +80,7 @@ final class GoalWatch {
             if (seen.size() < MAX_CHANGES && seen.add(goals)) {
                 changed = now;
             }
-            Duration quiet = doubtful.test(goals) ? QUIET_IN_DOUBT : QUIET;
+            Duration quiet = stretch.apply(doubtful.test(goals) ? QUIET_IN_DOUBT : QUIET);
             if (passes(goals) || now - changed >= quiet.toNanos() + delayNanos) {
                 return goals;
             }

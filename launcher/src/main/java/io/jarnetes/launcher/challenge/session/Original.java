@@ -52,14 +52,40 @@ record Original(Folder folder, String path) {
 
     /** A reset would delete a teacher's folder inside the data directory. */
     void requireOutside(Path dir) {
+        if (!isBuiltIn() && contains(dir, Path.of(path))) {
+            throw new UserException(
+                    "%s is inside the data directory %s; choose another --data-dir"
+                            .formatted(path, dir));
+        }
+    }
+
+    /** A data directory inside a teacher's folder would be handed out with it. */
+    void requireNotAround(Path dir) {
+        if (!isBuiltIn() && contains(Path.of(path), dir)) {
+            throw new UserException(
+                    "%s is inside the challenge's folder; choose another --data-dir"
+                            .formatted(dir));
+        }
+    }
+
+    private static boolean contains(Path outer, Path inner) {
         try {
-            if (!isBuiltIn() && Path.of(path).toRealPath().startsWith(dir.toRealPath())) {
-                throw new UserException(
-                        "%s is inside the data directory %s; choose another --data-dir"
-                                .formatted(path, dir));
-            }
+            return inner.startsWith(outer) || inner.toRealPath().startsWith(outer.toRealPath());
         } catch (IOException e) {
             // One of the two doesn't exist.
+            return false;
+        }
+    }
+
+    /** Whether the teacher's folder has changed since the attempt's cluster was built. */
+    boolean differsFrom(Attempt attempt) {
+        try {
+            return !isBuiltIn()
+                    && isFolder(path)
+                    && !stored(attempt).folder().sameFiles(named(path).folder());
+        } catch (UserException e) {
+            // A file can no longer be read, which mustn't keep the student from continuing.
+            return true;
         }
     }
 

@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.challenge.session;
 
+import io.jarnetes.launcher.challenge.format.Page;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -15,7 +16,6 @@ import java.util.stream.Stream;
  */
 record PlainMarkdown(String program, int width) {
 
-    private static final Pattern FENCE = Pattern.compile("( *)(`{3,}|~{3,})[^`]*");
     private static final Pattern PROGRAM =
             Pattern.compile("(^ *|\\$ |\\$\\(|[;&|] |\\b(?:until|do|then) )jarnetes(?= )");
     private static final Pattern INLINE =
@@ -27,7 +27,7 @@ record PlainMarkdown(String program, int width) {
         Iterator<String> lines = markdown.strip().lines().iterator();
         while (lines.hasNext()) {
             String line = lines.next();
-            Matcher fence = FENCE.matcher(line);
+            Matcher fence = Page.FENCE.matcher(line);
             if (fence.matches()) {
                 separate(out);
                 out.addAll(code(lines, fence.group(1), fence.group(2)));

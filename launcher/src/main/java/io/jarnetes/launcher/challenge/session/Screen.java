@@ -43,10 +43,6 @@ public final class Screen {
         return language;
     }
 
-    String choose(String english, String chinese) {
-        return language == Language.CHINESE ? chinese : english;
-    }
-
     void line(String text) {
         PrintStream out = invocation.out();
         // Without a locale, Java would print Chinese as question marks.
@@ -59,7 +55,7 @@ public final class Screen {
     }
 
     void say(String english, String chinese, Object... values) {
-        line(String.format(Locale.ROOT, choose(english, chinese), values));
+        line(String.format(Locale.ROOT, language.choose(english, chinese), values));
     }
 
     void title(Attempt attempt) {

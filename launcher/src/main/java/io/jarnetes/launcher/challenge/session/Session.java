@@ -3,13 +3,12 @@ package io.jarnetes.launcher.challenge.session;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.base.probe.ChallengeProbe;
+import io.jarnetes.console.Verdict;
 import io.jarnetes.console.lessons.Language;
 import io.jarnetes.launcher.challenge.Attempt;
 import io.jarnetes.launcher.challenge.Challenge;
 import io.jarnetes.launcher.challenge.Summary;
-import io.jarnetes.launcher.challenge.Verdict;
 import io.jarnetes.launcher.challenge.format.Folder;
-import io.jarnetes.launcher.challenge.format.Text;
 import io.jarnetes.launcher.cluster.ControlClient;
 import io.jarnetes.launcher.directory.ChallengeContainer;
 import io.jarnetes.launcher.directory.ChallengeFiles;
@@ -31,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /** Starts, checks and stops the challenge of one data directory. It prints nothing. */
 public final class Session {
@@ -54,39 +54,41 @@ public final class Session {
     }
 
     /** Builds the challenge, or continues it. Returns when the student can begin. */
-    void start(Original source, boolean ephemeral) {
-        open(source, ephemeral, false);
+    void start(Original original, boolean ephemeral) {
+        open(original, ephemeral, false);
     }
 
     /** Builds the challenge anew, in place of any that the directory holds. */
-    void reset(Original source, boolean ephemeral) {
-        open(source, ephemeral, true);
+    void reset(Original original, boolean ephemeral) {
+        open(original, ephemeral, true);
     }
 
-    private void open(Original source, boolean ephemeral, boolean anew) {
+    private void open(Original original, boolean ephemeral, boolean anew) {
         // A mistake in the folder must cost neither a directory nor the running cluster.
-        if (anew || !ChallengeFiles.isBuilt(dir)) {
-            var _ = Challenge.read(source.folder());
-        }
-        source.requireOutside(dir);
+        Challenge parsed =
+                anew || !ChallengeFiles.isBuilt(dir) ? Challenge.read(original.folder()) : null;
+        original.requireOutside(dir);
         try (FileChannel lock = ChallengeFiles.openLock(dir)) {
             while (lock.tryLock() == null) {
                 pause();
             }
-            boolean free =
+            boolean anyPorts =
                     ephemeral || Attempt.current(dir).filter(Attempt::isEphemeral).isPresent();
             if (anew) {
+                ChallengeFiles.requireNoClusterInside(dir);
                 kill();
             } else if (ChallengeFiles.isChallenge(dir)) {
-                source.requireHeldBy(dir);
+                original.requireHeldBy(dir);
             }
-            boolean runs = awaitOpen();
+            boolean runs = awaitOpen(() -> false);
             if (anew || (!runs && !ChallengeFiles.isBuilt(dir))) {
-                install(source);
+                install(
+                        parsed == null ? Challenge.read(original.folder()) : parsed,
+                        original.path());
             }
-            Attempt.current(dir).orElseThrow().recordStart(free);
+            Attempt.current(dir).orElseThrow().recordStart(anyPorts);
             if (!runs) {
-                launch(free);
+                launch(anyPorts);
             }
         } catch (IOException e) {
             throw new UserException(dir + " can't be used: " + Sentence.of(e), e);
@@ -94,8 +96,8 @@ public final class Session {
     }
 
     /** Waits for a process that is starting or stopping; returns whether one runs then. */
-    private boolean awaitOpen() {
-        while (DirectoryLock.isHeld(dir)) {
+    boolean awaitOpen(BooleanSupplier timedOut) {
+        while (!timedOut.getAsBoolean() && DirectoryLock.isHeld(dir)) {
             if (DirectoryLock.isReady(dir) && Files.exists(DataDirectory.envFile(dir))) {
                 return true;
             }
@@ -111,20 +113,20 @@ public final class Session {
         LockSupport.parkNanos(LOOK_NANOS);
     }
 
-    private void install(Original source) throws IOException {
+    private void install(Challenge challenge, String path) throws IOException {
         // The zip has only the files that parsing has read.
-        Folder folder = Challenge.read(source.folder()).folder();
+        Folder folder = challenge.folder();
         if (ChallengeFiles.isChallenge(dir)) {
             ChallengeFiles.removeCluster(dir);
         }
-        Attempt.begin(dir, Summary.read(folder), source.path());
-        PrivateFile.write(ChallengeFiles.definition(dir), folder.redrawn().zip());
+        Attempt.begin(dir, Summary.read(folder), path);
+        PrivateFile.writeDurably(ChallengeFiles.definition(dir), folder.redrawn().zip());
     }
 
     private void launch(boolean ephemeral) throws IOException {
         Optional<String> error = up(ephemeral);
         // Two challenges that start together both find the usual ports free.
-        if (error.filter(text -> text.contains(" in use")).isPresent()) {
+        if (error.filter(Session::isPortClash).isPresent()) {
             if (ChallengeContainer.of(invocation.env()).isPresent()) {
                 throw new UserException(
                         "a lab runs one challenge at a time; stop the other one with `jarnetes challenge stop --data-dir DIR`");
@@ -134,6 +136,12 @@ public final class Session {
         if (error.isPresent()) {
             throw new UserException(error.get());
         }
+    }
+
+    /** A failed step of the set-up may quote any text. */
+    static boolean isPortClash(String error) {
+        return error.matches("(?s).*(\\bport\\b[^\\n]* is|ddress already) in use(?! by).*")
+                && !error.matches("(?s).*\\.yaml:\\d+: \\S+ failed: .*");
     }
 
     /** Returns the error of {@code up}, whose process has ended then. */
@@ -186,14 +194,6 @@ public final class Session {
             throw new UserException(
                     "the challenge on " + dir + " is just starting or stopping; try again");
         }
-        return goals.stream()
-                .map(goal ->
-                        new Verdict(
-                                goal.met(), in(language, goal.text()), in(language, goal.reason())))
-                .toList();
-    }
-
-    private static String in(Language language, ChallengeProbe.Words words) {
-        return new Text(words.english(), words.chinese()).in(language);
+        return goals.stream().map(goal -> Verdict.of(goal, language)).toList();
     }
 }

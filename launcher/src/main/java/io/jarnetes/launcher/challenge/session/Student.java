@@ -2,24 +2,27 @@ package io.jarnetes.launcher.challenge.session;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.output.Terminal;
+import io.jarnetes.console.Verdict;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.launcher.challenge.Attempt;
 import io.jarnetes.launcher.challenge.Catalog;
 import io.jarnetes.launcher.challenge.Challenge;
-import io.jarnetes.launcher.challenge.Verdict;
 import io.jarnetes.launcher.challenge.format.Text;
 import io.jarnetes.launcher.cluster.UpConsole;
 import io.jarnetes.launcher.directory.ChallengeContainer;
 import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.ShellSyntax;
+import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.up.ReadyText;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,37 +31,64 @@ import org.jspecify.annotations.Nullable;
  */
 public record Student(Attempts attempts, Screen screen, Invocation invocation) {
 
-    private static final Duration CHECK_PAUSE = Duration.ofMillis(300);
-
     /**
      * @param anew whether this is a reset
      */
     public void start(String word, boolean ephemeral, boolean anew) {
         Attempt before = word.isEmpty() ? attempts.require(word) : attempts.find(word).orElse(null);
-        Original source = source(word, before, anew);
-        Path dir = before == null ? attempts.newDir(source.folder().name()) : before.dir();
-        // Only a directory that the user has named may lose another challenge.
-        if (before == null && !attempts.hasGivenDir() && ChallengeFiles.isChallenge(dir)) {
-            source.requireHeldBy(dir);
+        if (anew && word.isEmpty()) {
+            requireNoDoubt("reset", true);
         }
+        Original original = original(word, before, anew);
+        Path dir = before == null ? attempts.newDir(original.folder().name()) : before.dir();
+        requireUsable(dir, original);
         boolean continues = !anew && ChallengeFiles.isBuilt(dir);
         if (ChallengeContainer.of(invocation.env()).isPresent()) {
-            freePorts(dir, source);
+            freePorts(dir, original);
         }
         if (Terminal.isInteractive(invocation)) {
-            screen.say("Starting %s ...\n", "正在啟動 %s……\n", source.folder().name());
+            screen.say("Starting %s ...\n", "正在啟動 %s……\n", original.folder().name());
         }
         if (anew) {
-            new Session(dir, invocation).reset(source, ephemeral);
+            new Session(dir, invocation).reset(original, ephemeral);
         } else {
-            new Session(dir, invocation).start(source, ephemeral);
+            new Session(dir, invocation).start(original, ephemeral);
         }
         Attempt attempt = Attempt.current(dir).orElseThrow();
         printTask(attempt);
         if (continues) {
-            printContinued(attempt, source);
+            printContinued(attempt, original);
         }
         printOthers(attempt);
+    }
+
+    /** A command that can't be taken back doesn't guess its challenge. */
+    private void requireNoDoubt(String verb, boolean withStopped) {
+        Attempt found = attempts.require("");
+        List<Attempt> others = attempts.alternativesTo(found, withStopped);
+        if (!others.isEmpty()) {
+            throw new UserException(
+                    "name the challenge that you mean:"
+                            + Stream.concat(Stream.of(found), others.stream())
+                                    .map(each -> "\n  " + command(verb, each))
+                                    .collect(Collectors.joining()));
+        }
+    }
+
+    private void requireUsable(Path dir, Original original) {
+        // A data directory that came with a download could have any flags and programs.
+        if (!attempts.isChosen(dir)) {
+            original.requireNotAround(dir);
+            if (Attempt.current(dir).filter(Attempt::isCopy).isPresent()) {
+                throw new UserException(
+                        "%s was copied from elsewhere. If it is your own work, continue with `jarnetes challenge start --data-dir %s`; otherwise delete it"
+                                .formatted(dir, ShellSyntax.current().quoted(dir)));
+            }
+        }
+        // Only a directory that the user has named may lose another challenge.
+        if (!attempts.hasGivenDir() && ChallengeFiles.isChallenge(dir)) {
+            original.requireHeldBy(dir);
+        }
     }
 
     private void printOthers(Attempt attempt) {
@@ -70,14 +100,14 @@ public record Student(Attempts attempts, Screen screen, Invocation invocation) {
     }
 
     /** Stops the challenge that has a lab's ports, unless the new one has a mistake. */
-    private void freePorts(Path dir, Original source) {
+    private void freePorts(Path dir, Original original) {
         for (Attempt other : attempts.runningBeside(dir)) {
-            var _ = Challenge.read(source.folder());
+            var _ = Challenge.read(original.folder());
             stop(other);
         }
     }
 
-    private static Original source(String word, @Nullable Attempt before, boolean anew) {
+    private static Original original(String word, @Nullable Attempt before, boolean anew) {
         if (before == null
                 || (!word.isEmpty()
                         && Original.isFolder(word)
@@ -90,7 +120,7 @@ public record Student(Attempts attempts, Screen screen, Invocation invocation) {
     }
 
     private void printTask(Attempt attempt) {
-        Challenge challenge = challenge(attempt);
+        Challenge challenge = Challenge.stored(attempt.dir());
         screen.title(attempt);
         screen.markdown(challenge.task());
         screen.say("\nGoals:", "\n目標：");
@@ -110,11 +140,11 @@ public record Student(Attempts attempts, Screen screen, Invocation invocation) {
                 .forEach(screen::line);
     }
 
-    private void printContinued(Attempt attempt, Original source) {
+    private void printContinued(Attempt attempt, Original original) {
         screen.say(
                 "The cluster is as you left it; `%s` starts over.",
                 "叢集保持你離開時的狀態；可用 `%s` 重新開始。", command("reset", attempt));
-        if (!Original.stored(attempt).folder().sameFiles(source.folder())) {
+        if (original.differsFrom(attempt)) {
             screen.say(
                     "The challenge's folder has changed; only a reset reads it again.",
                     "挑戰的資料夾已變更；重設後才會重新讀取。");
@@ -156,14 +186,10 @@ public record Student(Attempts attempts, Screen screen, Invocation invocation) {
 
     private List<Verdict> await(Attempt attempt, Duration wait) {
         long began = System.nanoTime();
-        while (true) {
-            List<Verdict> goals = new Session(attempt.dir(), invocation).check(screen.language());
-            if (goals.stream().allMatch(Verdict::met)
-                    || System.nanoTime() - began >= wait.toNanos()) {
-                return goals;
-            }
-            LockSupport.parkNanos(CHECK_PAUSE.toNanos());
-        }
+        BooleanSupplier timedOut = () -> System.nanoTime() - began >= wait.toNanos();
+        Session session = new Session(attempt.dir(), invocation);
+        var _ = session.awaitOpen(timedOut);
+        return new GoalWatch(() -> session.check(screen.language())).untilPassed(timedOut);
     }
 
     private void printSolved(Attempt attempt) {
@@ -186,7 +212,7 @@ public record Student(Attempts attempts, Screen screen, Invocation invocation) {
 
     public void hint(String word) {
         Attempt attempt = attempts.require(word);
-        List<Text> hints = challenge(attempt).hints();
+        List<Text> hints = Challenge.stored(attempt.dir()).hints();
         int used = attempt.hintsUsed();
         int last = Math.min(used + 1, hints.size());
         attempt.recordHints(last);
@@ -209,8 +235,11 @@ public record Student(Attempts attempts, Screen screen, Invocation invocation) {
      * @param commands whether to print only the script
      */
     public void solution(String word, boolean commands) {
+        if (word.isEmpty()) {
+            requireNoDoubt("solution", false);
+        }
         Attempt attempt = attempts.require(word);
-        Challenge challenge = challenge(attempt);
+        Challenge challenge = Challenge.stored(attempt.dir());
         // Reading the explanation after a success isn't help.
         if (!attempt.isSolved()) {
             attempt.recordSolutionSeen();
@@ -236,10 +265,6 @@ public record Student(Attempts attempts, Screen screen, Invocation invocation) {
                 attempt.name(),
                 command("start", attempt));
         printOthers(attempt);
-    }
-
-    private static Challenge challenge(Attempt attempt) {
-        return Challenge.read(Original.stored(attempt).folder());
     }
 
     private String command(String verb, Attempt attempt) {

@@ -1,12 +1,12 @@
 package io.jarnetes.launcher.challenge.session;
 
 import io.jarnetes.base.Invocation;
+import io.jarnetes.console.Verdict;
 import io.jarnetes.console.lessons.Language;
+import io.jarnetes.inspect.registry.Printable;
 import io.jarnetes.launcher.challenge.Challenge;
-import io.jarnetes.launcher.challenge.Verdict;
 import io.jarnetes.launcher.challenge.format.Folder;
 import io.jarnetes.launcher.challenge.format.Script;
-import io.jarnetes.launcher.challenge.format.Text;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
 import io.jarnetes.os.Folders;
@@ -15,16 +15,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
-/** {@code challenge test}: plays a challenge on a temporary cluster, and prints each stage. */
+/** {@code challenge test}: plays a challenge on a temporary cluster, and prints each phase. */
 public final class Trial {
 
     public static final Duration USUAL_WAIT = Duration.ofMinutes(1);
 
     private static final Duration COMMANDS_LIMIT = Duration.ofMinutes(5);
-    private static final Duration POLL = Duration.ofMillis(400);
 
     private final Challenge challenge;
     private final Invocation invocation;
@@ -33,7 +31,7 @@ public final class Trial {
     private final Path dataDir;
     private final Session session;
     private final GoalWatch watch;
-    private String stage = "";
+    private String phase = "";
     private String output = "";
 
     private Trial(Challenge challenge, Invocation invocation, TrialShell shell, Path home) {
@@ -43,9 +41,7 @@ public final class Trial {
         this.home = home;
         this.dataDir = home.resolve("data");
         this.session = new Session(dataDir, invocation);
-        this.watch =
-                new GoalWatch(
-                        this::check, () -> LockSupport.parkNanos(POLL.toNanos()), System::nanoTime);
+        this.watch = new GoalWatch(this::check);
     }
 
     /**
@@ -84,12 +80,12 @@ public final class Trial {
 
     private void playStart() {
         String setup = challenge.folder().yaml(Folder.DEFINITION).get("setup").where();
-        stage = "the check fails at the start";
+        phase = "the check fails at the start";
         session.start(challenge.folder(), true);
         List<Verdict> first = check();
         require(!GoalWatch.passes(first), setup + ": all goals are met after the set-up");
 
-        stage = "the check fails after a restart";
+        phase = "the check fails after a restart";
         session.stop();
         checkInterrupt();
         session.start(challenge.folder(), true);
@@ -98,7 +94,7 @@ public final class Trial {
     }
 
     private void playSolution(Duration wait) throws IOException, InterruptedException {
-        stage = "the check passes after the solution";
+        phase = "the check passes after the solution";
         String where = type(challenge.repair());
         ProgressTimeout timeout = new ProgressTimeout(wait);
         List<Verdict> goals = watch.untilPassed(() -> wait.isZero() || timeout.exhausted());
@@ -112,7 +108,7 @@ public final class Trial {
             invocation.out().println("skip  there is no wrong.md with repairs that must fail");
         }
         for (Script wrong : challenge.wrongRepairs()) {
-            stage = "the check fails after " + wrong.where();
+            phase = "the check fails after " + wrong.where();
             shell.endProcesses();
             session.reset(challenge.folder(), true);
             String where = type(List.of(wrong));
@@ -147,12 +143,12 @@ public final class Trial {
         }
     }
 
-    /** Ends the stage. */
+    /** Ends the phase. */
     private void require(boolean expected, String otherwise) {
         if (!expected) {
             throw new UserException(otherwise);
         }
-        invocation.out().println("ok    " + stage);
+        invocation.out().println("ok    " + phase);
         output = "";
     }
 
@@ -173,7 +169,7 @@ public final class Trial {
 
     private void printFailure(String problem) {
         String shown = output.isBlank() ? "" : "\nThe shell's last output:\n" + output.indent(2);
-        invocation.out().println("FAIL  " + stage);
-        invocation.out().print(Text.printable((problem + shown).indent(6)));
+        invocation.out().println("FAIL  " + phase);
+        invocation.out().print(Printable.text((problem + shown).indent(6)));
     }
 }

@@ -5,7 +5,6 @@ import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.launcher.cluster.CommandLines;
-import io.jarnetes.launcher.directory.MemberList;
 import io.jarnetes.launcher.network.Answer;
 import io.jarnetes.launcher.network.ApiProbe;
 import io.jarnetes.launcher.text.UserException;
@@ -39,7 +38,7 @@ final class EtcdCalls implements AutoCloseable {
     }
 
     boolean majorityRuns() {
-        return MemberList.isQuorum(running().size(), stage.lines().members().size());
+        return stage.lines().majorityRuns(name -> stage.is(name, State.RUNNING));
     }
 
     Answer ask(CommandLines.Member member, String method, ObjectNode request) {

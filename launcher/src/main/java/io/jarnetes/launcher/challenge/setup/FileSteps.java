@@ -63,7 +63,7 @@ record FileSteps(ClusterSpec cluster) {
         String name =
                 entry.matching(FileNames.NAME, "a file beside challenge.yaml, such as notes.txt");
         String text = entry.fileText();
-        return run -> PrivateFile.write(target(run, "files/" + name), text);
+        return run -> PrivateFile.writeDurably(target(run, "files/" + name), text);
     }
 
     private Step copyOrMove(Entry entry) {
@@ -85,7 +85,7 @@ record FileSteps(ClusterSpec cluster) {
         }
         return run -> {
             Path source = run.stage().dir().resolve(from);
-            PrivateFile.write(target(run, to), Files.readAllBytes(source));
+            PrivateFile.writeDurably(target(run, to), Files.readAllBytes(source));
             if (entry.key().equals("move")) {
                 Files.delete(source);
                 Manifests manifests = new Manifests(run.stage().dir());
@@ -152,7 +152,8 @@ record FileSteps(ClusterSpec cluster) {
         }
         return run -> {
             Path file = run.stage().pki().encryptionConfig();
-            PrivateFile.write(file, withKeys(Files.readString(file), names, run.encryptionKeys()));
+            PrivateFile.writeDurably(
+                    file, withKeys(Files.readString(file), names, run.encryptionKeys()));
             deleteFormerKeys(run);
         };
     }

@@ -130,9 +130,18 @@ record FlagRules(String program) {
     }
 
     private UserException refusal(Entry entry, String action) {
-        return entry.mistake(
-                "a challenge can't %s; docs/reference/challenges.md lists the allowed flags of %s"
-                        .formatted(action, program));
+        List<String> allowed =
+                Stream.of(SETTINGS, PATHS)
+                        .flatMap(table -> table.getOrDefault(program, List.of()).stream())
+                        .sorted()
+                        .toList();
+        // The list is longer than a mistake may be.
+        return new UserException(
+                "%s; it may set these flags of %s: %s"
+                        .formatted(
+                                entry.mistake("a challenge can't " + action).getMessage(),
+                                program,
+                                String.join(", ", allowed)));
     }
 
     private boolean isListed(String name) {

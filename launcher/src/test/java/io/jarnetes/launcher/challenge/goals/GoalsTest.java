@@ -70,7 +70,7 @@ class GoalsTest {
 
     @Test
     void bothLanguagesShowTheSameDetails() {
-        for (Symptom symptom : Symptom.values()) {
+        for (Shortfall symptom : Shortfall.values()) {
             Text text = symptom.text("1", "2", "3");
             assertThat(text.chinese().replaceAll("\\D", ""))
                     .isEqualTo(text.english().replaceAll("\\D", ""));

@@ -2,7 +2,7 @@ package io.jarnetes.launcher.challenge.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.launcher.challenge.Verdict;
+import io.jarnetes.console.Verdict;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class GoalWatchTest {
 
     private long second;
+    private int slowdown = 1;
 
     /** Each letter is the reason in one second, and {@code +} passes. The text repeats. */
     private GoalWatch watch(String reasons) {
@@ -21,7 +22,8 @@ class GoalWatchTest {
                     return List.of(new Verdict(reason == '+', "goal", String.valueOf(reason)));
                 },
                 () -> second++,
-                () -> TimeUnit.SECONDS.toNanos(second));
+                () -> TimeUnit.SECONDS.toNanos(second),
+                quiet -> quiet.multipliedBy(slowdown));
     }
 
     @ParameterizedTest
@@ -46,5 +48,11 @@ class GoalWatchTest {
         assertThat(watch.untilPassed(() -> false)).allMatch(Verdict::met);
         second++;
         assertThat(watch.untilSettled(_ -> false)).allMatch(Verdict::met);
+    }
+
+    @Test
+    void aBusyMachineGetsMoreTime() {
+        slowdown = 3;
+        assertThat(watch("aaaaa+").untilSettled(_ -> false)).allMatch(Verdict::met);
     }
 }

@@ -36,6 +36,9 @@ class ChallengeCommandsTest {
     /** The variables of the first start, which must go on working, and another current folder. */
     private static final String CONNECTED = ". ./first.env; cd other; ";
 
+    /** Another process may take a port while the challenge is stopped. */
+    private static final String RECONNECTED = ". " + DIR + "/jarnetes.env; ";
+
     private static final String START = "challenge start mine --ephemeral-ports";
 
     @TempDir Path home;
@@ -85,7 +88,8 @@ class ChallengeCommandsTest {
         assertThat(type(CONNECTED + "! jarnetes status -o json"))
                 .contains("\"kind\" : \"challenge\"", "not healthy: etcd-1", "challenge hint")
                 .doesNotContain("on purpose", "member start");
-        type(CONNECTED + "jarnetes member start etcd-1; etcdctl del /a || etcdctl del /a");
+        type(CONNECTED + "jarnetes member start etcd-1");
+        Eventually.until("etcd answers", () -> !type(RECONNECTED + "etcdctl del /a").isEmpty());
         assertThat(type(CONNECTED + "jarnetes challenge check --wait=5m"))
                 .contains("Solved", "start first-day");
     }
@@ -99,8 +103,8 @@ class ChallengeCommandsTest {
         assertThat(type("challenge check --wait=5m -o json")).contains("\"solved\" : true");
 
         write("challenge.yaml", DEFINITION.formatted("put: {key: /b, value: new}"));
-        assertThat(type(CONNECTED + "jarnetes challenge reset; etcdctl get /a /c"))
-                .endsWith("/a\nb\n/b\nnew\n");
+        type(CONNECTED + "jarnetes challenge reset");
+        assertThat(type(RECONNECTED + "etcdctl get /a /c")).endsWith("/a\nb\n/b\nnew\n");
         assertThat(type("cat " + DIR + "/pki/ca.crt")).isNotEqualTo(ca);
         assertThat(type("challenge list")).containsPattern("mine .* solved,running");
     }

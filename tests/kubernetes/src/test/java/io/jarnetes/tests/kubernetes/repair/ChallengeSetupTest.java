@@ -164,6 +164,9 @@ class ChallengeSetupTest {
         await(
                 "kubectl -n kube-system logs kube-scheduler-controlplane",
                 "unknown flag: --leader-elekt");
+        jarnetes(0, "member", "restart");
+        assertThat(home.resolve("data/challenge/stopped"))
+                .hasContent("etcd-2\nnode-1\nkube-controller-manager");
         jarnetes(0, "member", "start", "etcd-2", "node-1");
         assertThat(home.resolve("data/challenge/stopped")).hasContent("kube-controller-manager");
         await("sed -i s/leader-elekt=true/v=2/ manifests/kube-scheduler.yaml; echo done", "done");

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * up}: a free port and a secret, which are both in a private file of the data directory. It is
  * apart from the console, so that the commands also work where that is read-only or off.
  */
-public final class FaultPort implements AutoCloseable {
+public final class ControlPort implements AutoCloseable {
     public static final String RESTORE = "restore";
     public static final String RESTART = "restart";
 
@@ -39,7 +39,7 @@ public final class FaultPort implements AutoCloseable {
     /**
      * @param address loopback, unless a lab's tools shell must reach it from another container
      */
-    public FaultPort(
+    public ControlPort(
             MemberFaults faults,
             @Nullable ChallengeProbe challenge,
             String address,

@@ -5,7 +5,7 @@ import io.jarnetes.console.lessons.Reason;
 import io.jarnetes.launcher.challenge.format.Text;
 
 /** Why a check doesn't hold. No text quotes a value, or an error that would name the cause. */
-enum Symptom {
+enum Shortfall {
     SILENT(Reason.DOWN),
     LEADERLESS(Reason.LEADERLESS),
     NO_MEMBER(Reason.NO_MEMBER),
@@ -54,12 +54,12 @@ enum Symptom {
     private final String english;
     private final String chinese;
 
-    Symptom(String english, String chinese) {
+    Shortfall(String english, String chinese) {
         this.english = english;
         this.chinese = chinese;
     }
 
-    Symptom(Reason ofLessons) {
+    Shortfall(Reason ofLessons) {
         this(ofLessons.in(Language.ENGLISH, "%s"), ofLessons.in(Language.CHINESE, "%s"));
     }
 
@@ -68,7 +68,7 @@ enum Symptom {
     }
 
     /** Ends the check as false unless the condition holds. */
-    void unless(boolean holds, Object... details) {
+    void failUnless(boolean holds, Object... details) {
         if (!holds) {
             throw found(details);
         }
