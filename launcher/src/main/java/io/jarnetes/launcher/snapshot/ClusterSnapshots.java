@@ -13,6 +13,7 @@ import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.ControlClient;
 import io.jarnetes.launcher.cluster.ControlPort;
 import io.jarnetes.launcher.cluster.HealthCheck;
+import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.MemberData;
@@ -236,9 +237,11 @@ public final class ClusterSnapshots {
 
     private void report(Path source, long revision, Optional<Path> formerKeys) {
         PrintStream out = invocation.out();
+        // A challenge may have other faults.
+        String state = ChallengeFiles.isChallenge(dir) ? "has restarted" : "is ready";
         out.printf(
                 "restored %s at revision %s; %s%n",
-                source, revision, runs ? "the control plane is ready" : "the next start uses it");
+                source, revision, runs ? "the control plane " + state : "the next start uses it");
         new Swap(dir)
                 .replaced().stream()
                         .filter(folder -> Swap.revision(folder) == revision)

@@ -141,6 +141,8 @@ class ChallengeSetupTest {
     }
 
     private void components() throws IOException {
+        assertThat(start(1, "members: 1, flags: {kube-scheduler: {v: loud}}", "- compact: {}"))
+                .contains("challenge.yaml:3", "loud");
         start(
                 0,
                 "flags: {kube-scheduler: {v: 1}}",
@@ -171,6 +173,9 @@ class ChallengeSetupTest {
         assertThat(home.resolve("data/challenge/stopped")).hasContent("kube-controller-manager");
         await("sed -i s/leader-elekt=true/v=2/ manifests/kube-scheduler.yaml; echo done", "done");
         await("kubectl -n kube-system get pod kube-scheduler-controlplane", "1/1 +Running");
+        jarnetes(0, "snapshot", "save", "saved.db");
+        assertThat(jarnetes(0, "snapshot", "restore", "saved.db")).contains("has restarted");
+        assertThat(home.resolve("data/challenge/stopped")).hasContent("kube-controller-manager");
     }
 
     private void files() throws IOException {
