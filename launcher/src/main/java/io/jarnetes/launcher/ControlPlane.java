@@ -125,7 +125,7 @@ public final class ControlPlane implements AutoCloseable {
      * control planes.
      */
     public void save(String name) {
-        cluster.save(name);
+        cluster.temporary().save(name);
     }
 
     /**
@@ -134,7 +134,7 @@ public final class ControlPlane implements AutoCloseable {
      * at rest, when this returns.
      */
     public void reset(String name) {
-        cluster.reset(name);
+        cluster.temporary().reset(name);
     }
 
     /**
@@ -142,7 +142,7 @@ public final class ControlPlane implements AutoCloseable {
      * deadlines are reached at once. A {@link #reset} doesn't undo this.
      */
     public void advance(Duration by) {
-        cluster.advance(by);
+        cluster.temporary().advance(by);
     }
 
     /** Stops everything, each component before those that it depends on. */

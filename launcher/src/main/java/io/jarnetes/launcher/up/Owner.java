@@ -87,23 +87,25 @@ public final class Owner {
     /** Returns the lines of the command's result. */
     private List<String> run(String command, String argument) {
         switch (command) {
-            case "save" -> cluster.join().save(argument);
-            case "reset" -> cluster.join().reset(argument);
+            case "save" -> cluster.join().temporary().save(argument);
+            case "reset" -> cluster.join().temporary().reset(argument);
             case "advance" -> {
                 Duration by = duration(argument);
-                cluster.join().advance(by);
+                cluster.join().temporary().advance(by);
             }
             case "token" -> {
-                return List.of(cluster.join().tests().standIns().token(argument));
+                return List.of(cluster.join().temporary().tests().standIns().token(argument));
             }
             case "redirect" -> {
-                return List.of(cluster.join().tests().standIns().redirect(argument));
+                return List.of(cluster.join().temporary().tests().standIns().redirect(argument));
             }
-            case "end-redirect" -> cluster.join().tests().standIns().endRedirect(argument);
-            case "restart-apiserver" -> cluster.join().tests().faults().restartApiServer();
-            case "stop-node" -> cluster.join().tests().faults().stopNode(argument);
-            case "start-node" -> cluster.join().tests().faults().startNode(argument);
-            case "compact" -> cluster.join().tests().faults().compact();
+            case "end-redirect" ->
+                    cluster.join().temporary().tests().standIns().endRedirect(argument);
+            case "restart-apiserver" ->
+                    cluster.join().temporary().tests().faults().restartApiServer();
+            case "stop-node" -> cluster.join().temporary().tests().faults().stopNode(argument);
+            case "start-node" -> cluster.join().temporary().tests().faults().startNode(argument);
+            case "compact" -> cluster.join().temporary().tests().faults().compact();
             case "kubeconfig" -> cluster.join().kubeconfig();
             case "record" -> NoteCommands.record(cluster.join().tap(), out);
             case "notes" -> {

@@ -23,16 +23,13 @@ import io.jarnetes.launcher.directory.StatusFile;
 import io.jarnetes.launcher.directory.Swap;
 import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.members.MemberStarts;
-import io.jarnetes.launcher.reset.Snapshots;
 import io.jarnetes.launcher.staticpods.StaticPods;
-import io.jarnetes.launcher.temporary.TestControls;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.workers.DockerWorkers;
 import io.jarnetes.pki.PkiDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -67,13 +64,13 @@ public final class RunningCluster implements AutoCloseable {
     private final MemberStarts starts;
     private final @Nullable StaticPods staticPods;
     private final ProgramStarter starter;
+    private final TemporaryControls temporary;
 
     /** Ends shortly after the start. Until then, only what a Deployment needs is running. */
     private final CompletableFuture<Void> headStart = new CompletableFuture<>();
 
     private final CompletableFuture<Void> wasReady = new CompletableFuture<>();
     private volatile Instant launched = Instant.EPOCH;
-    private @Nullable TestControls tests;
     private @Nullable UpConsole console;
 
     /** False for an ordinary start, which saves the request that lists the Nodes. */
@@ -126,6 +123,7 @@ public final class RunningCluster implements AutoCloseable {
                         time,
                         progress);
         this.starter = new ProgramStarter(parts);
+        this.temporary = new TemporaryControls(directory.path(), parts, starter, lines, switches);
     }
 
     /**
@@ -360,44 +358,8 @@ public final class RunningCluster implements AutoCloseable {
         return options.insecureEtcd();
     }
 
-    public void save(String name) {
-        tests().save(name);
-    }
-
-    public void reset(String name) {
-        tests().reset(name);
-    }
-
-    public void advance(Duration by) {
-        requireTemporary();
-        time.advance(by);
-    }
-
-    private void requireTemporary() {
-        if (!options.temporary()) {
-            throw new UserException(
-                    "only a temporary control plane can save and reset its state and move its time:"
-                            + " start it with `up --temporary`");
-        }
-    }
-
-    synchronized TestControls tests() {
-        requireTemporary();
-        if (tests == null) {
-            List<Program> running = starter.running();
-            tests =
-                    new TestControls(
-                            new TestControls.Parts(
-                                    running,
-                                    lines,
-                                    pki(),
-                                    switches,
-                                    starter.overrides(),
-                                    time.clock(),
-                                    dataDir()),
-                            new Snapshots(etcdEndpoints(), insecureEtcd() ? null : pki(), running));
-        }
-        return tests;
+    public TemporaryControls temporary() {
+        return temporary;
     }
 
     @Override
@@ -418,11 +380,7 @@ public final class RunningCluster implements AutoCloseable {
         }
         // The other components give up their leases as they stop, for which they need etcd.
         members.liftFaults();
-        synchronized (this) {
-            if (tests != null) {
-                tests.close();
-            }
-        }
+        temporary.close();
         administratorKey.close();
         components.close();
         members.close();
