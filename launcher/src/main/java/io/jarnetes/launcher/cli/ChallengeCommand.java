@@ -106,7 +106,11 @@ public final class ChallengeCommand extends OwnCommand {
         Screen screen = new Screen(invocation, language(invocation));
         Student student = new Student(attempts, screen, invocation);
         switch (verb) {
-            case "list" -> new ProgressList(attempts).print(output.get(), screen);
+            case "list" -> {
+                attempts.emptyDirWarning()
+                        .ifPresent(text -> invocation.err().println(name() + ": " + text));
+                new ProgressList(attempts).print(output.get(), screen);
+            }
             case "start", "reset" -> student.start(word, ephemeral.get(), verb.equals("reset"));
             case "hint" -> student.hint(word);
             case "solution" -> student.solution(word, commands.get());

@@ -127,13 +127,13 @@ public final class MemberFaults implements Probe {
 
     void check(MemberAction action, String name) {
         if (action == MemberAction.MEND) {
-            if (!name.isEmpty()) {
-                throw new IllegalArgumentException("mend is for all members, so name none");
-            }
             if (ChallengeFiles.isChallenge(dir)) {
                 throw new IllegalArgumentException(
                         "mend is off in a challenge, because the repair is your task; "
                                 + Spoilers.hint(dir));
+            }
+            if (!name.isEmpty()) {
+                throw new IllegalArgumentException("mend is for all members, so name none");
             }
             return;
         }

@@ -82,6 +82,21 @@ class ChallengeTest {
         assertThat(read().wrongRepairs()).containsExactly(new Script("shop/wrong.md:7", "a\n b\n"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"bash", "shell", "zsh", "Bash"})
+    void otherNamesOfAShellAreNotSkipped(String language) {
+        example.replace("wrong.md", "```sh", "```" + language + "\ntrue\n```\n```sh");
+        assertThat(read().wrongRepairs()).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"challenge.yml", "challenge.yaml.txt"})
+    void aWrongEndingIsNamed(String file) {
+        example.files().remove("challenge.yaml");
+        example.files().put(file, "");
+        assertThatThrownBy(this::read).hasMessageContaining("should " + file);
+    }
+
     @Test
     void controlCharactersAreEscaped() {
         example.replace("task.md", "Shop", "\033[2J\233")
@@ -117,6 +132,8 @@ class ChallengeTest {
         Folder original = Challenge.read(Folder.read(example.write(dir.resolve("a")))).folder();
         Folder copy = Folder.unzip(Files.write(dir.resolve("zip"), original.zip()));
         assertThat(Challenge.read(copy).name()).isEqualTo("a");
+        assertThat(copy.yaml(Folder.DEFINITION).where())
+                .isEqualTo(dir.resolve("a/challenge.yaml") + ":1");
         assertThat(copy.sameFiles(folder())).isTrue();
         example.replace("sign.yaml", "80", "81");
         assertThat(copy.sameFiles(folder())).isFalse();

@@ -140,6 +140,24 @@ class ChallengeCommandTest {
     }
 
     @Test
+    void aTeacherReadsSolutionsWithoutStarting() throws Exception {
+        assertThat(run("solution", "first-day").output())
+                .contains("hasn't been started", "kubectl patch");
+        assertThat(run("solution", teachersFolder("mine"), "--commands").output())
+                .endsWith("exit 1; }\njarnetes etcdctl del /a\n");
+        assertThat(home.resolve("jarnetes-challenges")).doesNotExist();
+    }
+
+    @Test
+    void theListSaysWhereNothingWasBuilt() throws Exception {
+        Commands.Result result = run("list", "--data-dir=" + home.resolve("typo"));
+        assertThat(result.output()).contains("typo holds no challenge", "first-day");
+        assertThat(result.status()).isZero();
+        ChallengeFiles.removeCluster(started("mine"));
+        assertThat(run("list").output()).containsPattern("mine +etcd +2 +new");
+    }
+
+    @Test
     void aResetDoesNotChooseAmongStoppedChallenges() throws Exception {
         started("first");
         started("second");

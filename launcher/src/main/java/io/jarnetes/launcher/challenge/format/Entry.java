@@ -23,19 +23,26 @@ import tools.jackson.databind.node.ObjectNode;
 public final class Entry {
 
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
-    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\$\\{|\\$\\{([^}\\n]*)(}?)");
+    static final Pattern PLACEHOLDER = Pattern.compile("\\$\\$\\{|\\$\\{([^}\\n]*)(}?)");
+
+    /** For manifests and given files, whose scripts have variables of their own. */
+    static final Pattern RANDOM_PLACEHOLDER =
+            Pattern.compile("\\$\\$\\{(?=random:)|\\$\\{(random:[^}\\n]*)(}?)");
+
     private static final Pattern RANDOM = Pattern.compile("random:[\\w.-]+");
 
     private final Folder folder;
     private final String file;
     private final String key;
     private final YamlValue value;
+    private final Pattern placeholders;
 
-    Entry(Folder folder, String file, String key, YamlValue value) {
+    Entry(Folder folder, String file, String key, YamlValue value, Pattern placeholders) {
         this.folder = folder;
         this.file = file;
         this.key = key;
         this.value = value;
+        this.placeholders = placeholders;
     }
 
     /** The key of this value; for other values, what messages call them. */
@@ -158,7 +165,10 @@ public final class Entry {
 
     /** The text of the file that this entry names, with its placeholders filled in. */
     public String fileText() {
-        return filled(folder.text(folder.file(this)), Map.of());
+        String name = folder.file(this);
+        String text = folder.text(name);
+        YamlValue whole = new YamlValue.Scalar(1, text, NODES.stringNode(text));
+        return new Entry(folder, name, key, whole, RANDOM_PLACEHOLDER).text();
     }
 
     public String oneOf(Collection<String> valid) {
@@ -218,8 +228,23 @@ public final class Entry {
         return object;
     }
 
+    /** The {@link #object} of a manifest, without what ties an export to its old cluster. */
+    public ObjectNode manifest() {
+        ObjectNode object = object();
+        if (object.get("metadata") instanceof ObjectNode metadata) {
+            metadata.remove(
+                    List.of(
+                            "uid",
+                            "resourceVersion",
+                            "creationTimestamp",
+                            "generation",
+                            "managedFields"));
+        }
+        return object;
+    }
+
     private String filled(String text, Map<String, String> more) {
-        return PLACEHOLDER
+        return placeholders
                 .matcher(text)
                 .replaceAll(found -> Matcher.quoteReplacement(meaning(found, more)));
     }
@@ -233,7 +258,9 @@ public final class Entry {
         if (meaning == null || placeholder.group(2).isEmpty()) {
             List<String> valid = new ArrayList<>(List.of("${random:NAME}"));
             more.keySet().forEach(other -> valid.add("${" + other + "}"));
-            throw mistake(
+            throw folder.mistake(
+                    file,
+                    folder.lineWith(placeholder.group(), file, value.line()),
                     "unknown placeholder %s: use %s, or write $${ for a literal ${"
                             .formatted(placeholder.group(), sorted(valid)));
         }
@@ -241,7 +268,7 @@ public final class Entry {
     }
 
     private Entry child(String name, YamlValue content) {
-        return new Entry(folder, file, name, content);
+        return new Entry(folder, file, name, content, placeholders);
     }
 
     private UserException mustBe(String expected) {

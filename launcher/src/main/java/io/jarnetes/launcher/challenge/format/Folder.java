@@ -28,6 +28,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
@@ -106,11 +108,11 @@ public final class Folder {
     /** Reads what {@link #zip} has written. */
     public static Folder unzip(Path file) {
         try (ZipFile zip = new ZipFile(file.toFile())) {
-            String[] label = String.valueOf(zip.getComment()).split(" ", 2);
-            if (label.length < 2) {
+            String[] label = String.valueOf(zip.getComment()).split("\n", 3);
+            if (label.length < 3) {
                 throw new IOException("it has no name");
             }
-            Folder folder = new Folder(label[1], label[1] + "/", _ -> null, label[0]);
+            Folder folder = new Folder(label[1], label[2], _ -> null, label[0]);
             for (ZipEntry entry : zip.stream().limit(MAX_FILES + 1).toList()) {
                 try (InputStream in = zip.getInputStream(entry)) {
                     folder.keep(entry.getName(), in);
@@ -123,14 +125,14 @@ public final class Folder {
         }
     }
 
-    /** The name, the seed and the files that have been read, so parse the challenge first. */
+    /** Has only the files that have been read, so parse the challenge first. */
     public byte[] zip() {
         if (!files.containsKey(DEFINITION)) {
             throw new IllegalStateException("the challenge " + name + " has not been parsed");
         }
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
-            zip.setComment(seed + " " + name);
+            zip.setComment(String.join("\n", seed, name, prefix));
             for (var file : new TreeMap<>(files).entrySet()) {
                 zip.putNextEntry(new ZipEntry(file.getKey()));
                 zip.write(file.getValue());
@@ -168,7 +170,7 @@ public final class Folder {
     /** A file's text, with line feeds as line ends. */
     public String text(String file) {
         if (!has(file)) {
-            throw mistake(file, 1, "this file is missing");
+            throw mistake(file, 1, "this file is missing" + renaming(file));
         }
         String text =
                 SavedText.decodeLeniently(Objects.requireNonNull(files.get(file)))
@@ -177,9 +179,19 @@ public final class Folder {
         return text;
     }
 
+    /** Advice if a missing file is there with another ending, which Windows hides. */
+    private String renaming(String file) {
+        String stem = file.replaceFirst("\\.\\w+$", "");
+        return Stream.of(file + ".txt", stem + ".txt", stem + ".yml", stem + ".yaml")
+                .filter(this::has)
+                .findFirst()
+                .map(found -> "; should " + found + " have this name?")
+                .orElse("");
+    }
+
     /** The only document of a file. */
     public Entry yaml(String file) {
-        List<Entry> documents = documents(file, "the file");
+        List<Entry> documents = documents(file, "the file", Entry.PLACEHOLDER);
         if (documents.size() > 1) {
             throw documents.get(1).mistake("the file must be one YAML document: remove the ---");
         }
@@ -191,7 +203,8 @@ public final class Folder {
         String file = file(fileName);
         ManifestReader reader = manifestReader == null ? new ManifestReader() : manifestReader;
         manifestReader = reader;
-        return manifests.computeIfAbsent(file, _ -> reader.objects(documents(file, "the object")));
+        return manifests.computeIfAbsent(
+                file, _ -> reader.objects(documents(file, "the object", Entry.RANDOM_PLACEHOLDER)));
     }
 
     /** Reads the file that an entry names, and returns its name for {@link #text}. */
@@ -207,12 +220,12 @@ public final class Folder {
         parts.removeAll(List.of("", "."));
         String file = String.join("/", parts);
         if (!load(file, fileName::mistake)) {
-            throw fileName.mistake("the challenge's folder has no file " + file);
+            throw fileName.mistake("the challenge's folder has no file " + file + renaming(file));
         }
         return file;
     }
 
-    private List<Entry> documents(String file, String called) {
+    private List<Entry> documents(String file, String called, Pattern placeholders) {
         String text = text(file);
         refuse(CONTROL, file, text, "YAML allows no control characters");
         try {
@@ -220,7 +233,9 @@ public final class Folder {
             if (documents.isEmpty()) {
                 throw mistake(file, 1, "the file is empty");
             }
-            return documents.stream().map(value -> new Entry(this, file, called, value)).toList();
+            return documents.stream()
+                    .map(value -> new Entry(this, file, called, value, placeholders))
+                    .toList();
         } catch (YamlException e) {
             throw mistake(file, e.line(), e.getMessage() + advice(text, e));
         }
@@ -236,7 +251,22 @@ public final class Folder {
             return "; put a value with ${...} in quotes";
         }
         int space = text.indexOf('\u00a0');
-        return space < 0 ? "" : "; line " + lineAt(text, space) + " has a no-break space";
+        if (space >= 0) {
+            return "; line " + lineAt(text, space) + " has a no-break space";
+        }
+        return line.matches(".*: .*:( .*)?")
+                        && String.valueOf(e.getMessage()).contains("mapping values")
+                ? "; put a value with a colon in quotes"
+                : "";
+    }
+
+    /** The line of some text inside a value that begins at a line, and may have several. */
+    int lineWith(String part, String file, int from) {
+        List<String> lines = text(file).lines().toList();
+        return IntStream.rangeClosed(from, lines.size())
+                .filter(line -> lines.get(line - 1).contains(part))
+                .findFirst()
+                .orElse(from);
     }
 
     private static int lineAt(String text, int index) {

@@ -19,6 +19,7 @@ public final class Page {
     public static final Pattern FENCE =
             Pattern.compile("([ \\t]*+)(`{3,}+|~{3,}+)\\s*+([^\\s`]*+)[^`]*");
 
+    private static final Pattern SHELL = Pattern.compile("(?i)sh|bash|zsh|shell");
     private static final Pattern TITLE = Pattern.compile(" {0,3}#[ \\t]++(.+)");
     private static final Pattern SECTION = Pattern.compile(" {0,3}##([ \\t].*)?");
 
@@ -64,7 +65,7 @@ public final class Page {
                 if (!fence.group(3).isEmpty()) {
                     break;
                 }
-                if (opening.group(3).equals("sh")) {
+                if (SHELL.matcher(opening.group(3)).matches()) {
                     scripts.add(new Script(folder.where(file, start + 1), code.toString()));
                 }
                 return at + 1;

@@ -89,7 +89,7 @@ record RequestChecks(Checks checks, Folder folder) {
     }
 
     private Rule creation(Entry manifest, boolean wanted) {
-        ObjectNode object = manifest.object();
+        ObjectNode object = manifest.manifest();
         String kind = Kinds.nameOf(object);
         checks.requireKind(manifest, kind);
         String namespace = ObjectRef.namespace(manifest.get("metadata"), "default");

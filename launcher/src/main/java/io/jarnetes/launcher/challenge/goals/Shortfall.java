@@ -15,7 +15,9 @@ enum Shortfall {
     NO_QUORUM("No member of etcd can serve requests.", "etcd 沒有任何 member 能處理請求。"),
     UNREADABLE("%s can't be read.", "無法讀取 %s。"),
     NO_ACCESS("The cluster's files don't give access to it.", "無法用 cluster 的檔案存取它。"),
-    OTHER_CLUSTER("This isn't the cluster that you were given.", "這不是原本交給你的 cluster。"),
+    OTHER_CLUSTER(
+            "This isn't the cluster that you were given. If its data is lost, `jarnetes challenge reset` starts over.",
+            "這不是原本交給你的 cluster。如果資料已遺失，可用 `jarnetes challenge reset` 重新開始。"),
     UNKNOWN_KIND("The cluster has no resource type %s.", "cluster 中沒有 %s 這種資源。"),
     MISSING("%s doesn't exist.", "%s 不存在。"),
     TERMINATING("%s is being deleted.", "%s 正在刪除中。"),

@@ -25,9 +25,7 @@ public final class Attempts {
     private final @Nullable Path connected;
     private final Path root;
     private final Path here;
-
-    /** The current folder, or its parent if it is a teacher's, which is handed to others. */
-    private final Path workplace;
+    private final List<Path> searched;
 
     /**
      * @param given the value of {@code --data-dir}, which rules out all other directories
@@ -36,18 +34,24 @@ public final class Attempts {
     public Attempts(@Nullable Path given, Map<String, String> env, Path here) {
         this.given = given;
         this.here = here;
-        this.workplace = Original.isFolder(here.toString()) ? here.resolve("..").normalize() : here;
+        // A teacher's folder is handed to others, so it gets no data.
+        Path workplace = Original.isFolder(here.toString()) ? here.resolve("..").normalize() : here;
         String named = env.getOrDefault(DataDirectory.VARIABLE, "");
         // Without the variable, this is the current folder, which may be a challenge's too.
         Path dir = named.isEmpty() ? workplace : here.resolve(named).normalize();
-        this.connected = ChallengeFiles.isChallenge(dir) ? dir : null;
+        Path held = ChallengeFiles.isChallenge(dir) ? dir : null;
         String chosen = env.getOrDefault(ROOT_VARIABLE, "");
-        this.root =
-                chosen.isEmpty()
-                        ? rootAbove(connected)
-                                .or(() -> rootAbove(workplace))
-                                .orElse(workplace.resolve(ROOT))
-                        : here.resolve(chosen).normalize();
+        if (chosen.isEmpty()) {
+            this.root =
+                    rootAbove(held).or(() -> rootAbove(workplace)).orElse(workplace.resolve(ROOT));
+            this.searched = List.of(root, workplace.resolve(ROOT));
+            this.connected = held;
+        } else {
+            this.root = here.resolve(chosen).normalize();
+            this.searched = List.of(root);
+            // A loop over students' folders mustn't report or reset the teacher's own work.
+            this.connected = rootAbove(held).isEmpty() || dir.startsWith(root) ? held : null;
+        }
     }
 
     private static Optional<Path> rootAbove(@Nullable Path dir) {
@@ -60,8 +64,7 @@ public final class Attempts {
     }
 
     private Stream<Path> nearby() {
-        Stream<Path> usual =
-                Stream.of(root, workplace.resolve(ROOT)).distinct().flatMap(Attempts::children);
+        Stream<Path> usual = searched.stream().distinct().flatMap(Attempts::children);
         return Stream.concat(Stream.ofNullable(connected), usual).distinct();
     }
 
@@ -155,6 +158,11 @@ public final class Attempts {
         }
         return "%s hasn't been started in %s; start it with `jarnetes challenge start %s`, or name its --data-dir"
                 .formatted(Catalog.resolve(word).name(), root, ShellSyntax.current().quoted(word));
+    }
+
+    /** A warning if {@code --data-dir} holds no challenge, because it may be misspelt. */
+    public Optional<String> emptyDirWarning() {
+        return given != null && all().isEmpty() ? Optional.of(whyNotFound("")) : Optional.empty();
     }
 
     boolean hasGivenDir() {

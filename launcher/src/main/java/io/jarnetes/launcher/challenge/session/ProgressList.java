@@ -6,6 +6,7 @@ import io.jarnetes.kubemodel.Json;
 import io.jarnetes.launcher.challenge.Attempt;
 import io.jarnetes.launcher.challenge.Catalog;
 import io.jarnetes.launcher.challenge.Summary;
+import io.jarnetes.launcher.directory.ChallengeFiles;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,7 +31,9 @@ public final class ProgressList {
         }
 
         String progress() {
-            return any(Attempt::isSolved) ? "solved" : attempts.isEmpty() ? "new" : "started";
+            // A set-up that failed has given the student nothing to work on.
+            boolean started = hints() > 0 || any(each -> ChallengeFiles.isBuilt(each.dir()));
+            return any(Attempt::isSolved) ? "solved" : started ? "started" : "new";
         }
     }
 

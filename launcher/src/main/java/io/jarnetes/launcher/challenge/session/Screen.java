@@ -59,7 +59,11 @@ public final class Screen {
     }
 
     void title(Attempt attempt) {
-        String title = attempt.name() + ": " + attempt.summary().title().in(language);
+        title(attempt.name(), attempt.summary().title());
+    }
+
+    void title(String name, Text text) {
+        String title = name + ": " + text.in(language);
         line((Terminal.highlights(invocation) ? "\u001b[1m" + title + "\u001b[0m" : title) + "\n");
     }
 

@@ -201,7 +201,7 @@ public record Student(Attempts attempts, Screen screen, Invocation invocation) {
         attempts.all().stream()
                 .filter(each -> each.isSolved() && each.source().isEmpty())
                 .forEach(each -> open.remove(each.name()));
-        if (!open.isEmpty()) {
+        if (attempt.source().isEmpty() && !open.isEmpty()) {
             screen.say(
                     "Next:\n  %s\n  %s",
                     "下一個：\n  %s\n  %s",
@@ -231,12 +231,30 @@ public record Student(Attempts attempts, Screen screen, Invocation invocation) {
         }
     }
 
+    /** The solution of a challenge that hasn't been started, for a teacher who prepares a class. */
+    private void preview(Challenge challenge, boolean commands) {
+        if (commands) {
+            screen.line(
+                    "[ -d \"${JARNETES_DATA_DIR-}/challenge/bin\" ] || { echo 'Start the challenge and connect the shell first.' >&2; exit 1; }");
+            challenge.repair().forEach(script -> screen.line(script.commands().stripTrailing()));
+        } else {
+            screen.title(challenge.name(), challenge.title());
+            screen.say(
+                    "This challenge hasn't been started. Don't run its commands on another cluster.\n",
+                    "這個挑戰尚未啟動。請勿在別的 cluster 上執行它的指令。\n");
+            screen.markdown(challenge.solution());
+        }
+    }
+
     /**
      * @param commands whether to print only the script
      */
     public void solution(String word, boolean commands) {
         if (word.isEmpty()) {
             requireNoDoubt("solution", false);
+        } else if (attempts.find(word).isEmpty()) {
+            preview(Challenge.read(Catalog.resolve(word)), commands);
+            return;
         }
         Attempt attempt = attempts.require(word);
         Challenge challenge = Challenge.stored(attempt.dir());

@@ -84,6 +84,12 @@ public final class Trial {
         session.start(challenge.folder(), true);
         List<Verdict> first = check();
         require(!GoalWatch.passes(first), setup + ": all goals are met after the set-up");
+        // Such a goal either guards against wrong repairs, or has a typo. The last one is implicit.
+        first.stream()
+                .limit(first.size() - 1L)
+                .filter(Verdict::met)
+                .forEach(goal ->
+                        invocation.out().println("note  met from the start: " + goal.text()));
 
         phase = "the check fails after a restart";
         session.stop();

@@ -52,7 +52,7 @@ record ObjectSteps(Folder folder) {
             for (Entry manifest : manifests) {
                 run.waits().requireNotStopped();
                 try {
-                    apply(run, manifest.object());
+                    apply(run, manifest.manifest());
                 } catch (ApiException | ClusterApi.UnknownKind e) {
                     throw manifest.mistake(Sentence.of(e));
                 }

@@ -38,6 +38,26 @@ class FolderTest {
     }
 
     @Test
+    void manifestsAndGivenFilesKeepTheirScripts() {
+        String script = "${HOME} $${A:-${dir}} ${ ";
+        String text =
+                "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {a: '%s$${random:a} ${B:-${random:a}}'}}"
+                        .formatted(script);
+        Folder folder = Folder.of("x", Map.of("a", "b", "b", text));
+        String filled = script + "${random:a} ${B:-" + folder.word("random:a") + "}";
+        assertThat(folder.yaml("a").fileText()).contains(filled);
+        assertThat(folder.manifests(yaml("b")).getFirst().manifest().toString()).contains(filled);
+    }
+
+    @Test
+    void anExportLosesTheMarksOfItsCluster() {
+        assertThat(
+                        yaml("metadata: {name: a, uid: b, resourceVersion: '1', managedFields: []}")
+                                .manifest())
+                .hasToString("{\"metadata\":{\"name\":\"a\"}}");
+    }
+
+    @Test
     void randomWordsLastUntilTheyAreRedrawn() throws IOException {
         Folder folder =
                 Folder.of(

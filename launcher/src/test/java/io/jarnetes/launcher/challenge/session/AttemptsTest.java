@@ -37,6 +37,23 @@ class AttemptsTest {
     }
 
     @Test
+    void theVariableHidesTheUsualFolderAlsoFromAConnectedShell() throws IOException {
+        Path lab = new Example().write(home.resolve("lab"));
+        Path own = begin(home.resolve("jarnetes-challenges/lab"), lab).dir();
+        Path named = begin(home.resolve("data"), lab).dir();
+        assertThat(inClass("").all()).isEmpty();
+        assertThat(inClass(own.toString()).find("lab")).isEmpty();
+        assertThat(inClass(named.toString()).find("").map(Attempt::dir)).contains(named);
+    }
+
+    private Attempts inClass(String connected) {
+        return new Attempts(
+                null,
+                Map.of("JARNETES_CHALLENGES_DIR", "class", "JARNETES_DATA_DIR", connected),
+                home);
+    }
+
+    @Test
     void namesakesHaveTheirOwnProgress() throws IOException {
         Path dir = home.resolve("data");
         begin(dir, new Example().write(home.resolve("week1/lab"))).recordSolved();
