@@ -11,6 +11,7 @@ final class Findings {
     private final List<Finding> all = new ArrayList<>();
     private final Set<String> blocking = new HashSet<>();
     private final Set<String> explained = new HashSet<>();
+    private final Set<String> misconfigured = new HashSet<>();
 
     /** Adds a finding that doesn't prevent readiness, or that may go away by itself. */
     void add(Finding finding) {
@@ -42,6 +43,15 @@ final class Findings {
 
     boolean explains(String component) {
         return explained.contains(component);
+    }
+
+    /** Notes that a component can't work with its manifest, even if it runs. */
+    void markMisconfigured(String component) {
+        misconfigured.add(component);
+    }
+
+    boolean isMisconfigured(String component) {
+        return misconfigured.contains(component);
     }
 
     boolean isEmpty() {

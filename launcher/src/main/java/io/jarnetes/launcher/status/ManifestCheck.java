@@ -203,6 +203,9 @@ record ManifestCheck(Evidence seen, Findings found, Manifests manifests) {
                 !member
                         ? ComponentCheck.effect(name)
                         : needed ? "etcd can't serve the API server" : "etcd lacks a member";
+        if (certain) {
+            found.markMisconfigured(name);
+        }
         report(name, cause, effect, file, certain && needed);
     }
 

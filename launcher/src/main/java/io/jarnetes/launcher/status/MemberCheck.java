@@ -45,7 +45,10 @@ final class MemberCheck {
         int working = 0;
         int withData = 0;
         boolean hangs = false;
-        boolean hasLeader = false;
+        boolean hasLeader =
+                members.stream()
+                        .map(MemberAnswers::row)
+                        .anyMatch(row -> row.healthy() || row.leader().equals("yes"));
         for (MemberAnswers member : members) {
             String fault = seen.fault(member.name());
             boolean isolated =
@@ -57,10 +60,11 @@ final class MemberCheck {
             if (!seen.survey().lines().isLearner(member.name())) {
                 voters++;
                 withData += hasData ? 1 : 0;
-                working += seen.runs(member.name()) && !isolated ? 1 : 0;
+                // A member that only fails its clients still votes, and then there is a leader.
+                boolean disconnected = !hasLeader && found.isMisconfigured(member.name());
+                working += seen.runs(member.name()) && !isolated && !disconnected ? 1 : 0;
                 hangs |= isolated;
             }
-            hasLeader |= member.row().healthy() || member.row().leader().equals("yes");
         }
         // Members that `up` doesn't run may make up the quorum.
         boolean quorum =
@@ -71,7 +75,7 @@ final class MemberCheck {
             members.forEach(member -> found.explain(member.name()));
             return false;
         }
-        checkStopped(lost, quorum, hangs);
+        checkStopped(lost, quorum, quorum ? effectWithMajority(hasLeader, hangs) : NO_QUORUM);
         checkUnstarted(voters, hasLeader);
         if (found.isEmpty()) {
             checkAgreement(membersData);
@@ -90,13 +94,17 @@ final class MemberCheck {
                 : MemberRepairs.isAboutData(status.lastReason());
     }
 
-    private void checkStopped(List<MemberAnswers> lost, boolean quorum, boolean hangs) {
-        String effect =
-                !quorum
-                        ? NO_QUORUM
-                        : hangs
-                                ? "etcd has its quorum, but some requests of the API server time out"
-                                : "etcd has its quorum, but tolerates one failure fewer";
+    /** A majority that runs may still be electing, or be unable to connect. */
+    private static String effectWithMajority(boolean hasLeader, boolean hangs) {
+        if (!hasLeader) {
+            return "etcd has no leader at the moment, so nothing can be written";
+        }
+        return hangs
+                ? "etcd has its quorum, but some requests of the API server time out"
+                : "etcd has its quorum, but tolerates one failure fewer";
+    }
+
+    private void checkStopped(List<MemberAnswers> lost, boolean quorum, String effect) {
         for (MemberAnswers member : members) {
             if (!lost.contains(member)) {
                 components.onPurpose(member.name(), effect, !quorum);

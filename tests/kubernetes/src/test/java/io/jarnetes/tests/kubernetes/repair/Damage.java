@@ -21,7 +21,8 @@ record Damage(String name, Map<String, String> fields, List<String> commands) {
                 all.add(new Damage(line.substring(3), new HashMap<>(), new ArrayList<>()));
             } else if (line.startsWith("$ ")) {
                 all.getLast().commands().add(line.substring(2));
-            } else if (line.matches("(up|finds|restarted|loses|says|pairs|repair|check): .*")) {
+            } else if (line.matches(
+                    "(up|finds|restarted|loses|says|then|pairs|repair|check): .*")) {
                 String[] parts = line.split(": ", 2);
                 all.getLast().fields().put(parts[0], parts[1]);
             } else if (!line.isEmpty() && !line.startsWith("#")) {

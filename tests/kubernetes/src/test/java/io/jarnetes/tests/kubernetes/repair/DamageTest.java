@@ -112,21 +112,9 @@ class DamageTest {
                                     && lab.status().toString().contains(damage.field("says")));
             typeField(lab, damage, "repair");
         } else {
-            lab.until(
-                    "status finds " + expected,
-                    () ->
-                            lab.findings().stream()
-                                            .limit(1)
-                                            .anyMatch(first ->
-                                                    is(first, expected) && isComplete(first))
-                                    && lab.status().toString().contains(damage.field("says")));
-            for (JsonNode finding : Trees.items(lab.status(), "findings")) {
-                if (is(finding, expected)) {
-                    lab.newShell();
-                    for (String command : Trees.texts(finding, "commands")) {
-                        lab.type(command);
-                    }
-                }
+            repair(lab, expected, damage.field("says"));
+            if (!damage.field("then").isEmpty()) {
+                repair(lab, damage.field("then"), "");
             }
             typeField(lab, damage, "repair");
             lab.until("status is healthy", () -> lab.findings().isEmpty());
@@ -136,6 +124,25 @@ class DamageTest {
         typeField(lab, damage, "check");
         if (damage.field("loses").isEmpty()) {
             assertThat(oldObjects(lab)).isEqualTo(oldObjects);
+        }
+    }
+
+    /** Waits for a finding, and types its commands. */
+    private static void repair(Lab lab, String expected, String says) throws Exception {
+        lab.until(
+                "status finds " + expected,
+                () ->
+                        lab.findings().stream()
+                                        .limit(1)
+                                        .anyMatch(first -> is(first, expected) && isComplete(first))
+                                && lab.status().toString().contains(says));
+        for (JsonNode finding : Trees.items(lab.status(), "findings")) {
+            if (is(finding, expected)) {
+                lab.newShell();
+                for (String command : Trees.texts(finding, "commands")) {
+                    lab.type(command);
+                }
+            }
         }
     }
 
