@@ -36,6 +36,7 @@ public final class Attempt {
     private static final String SOLVED = "solved";
     private static final String SOLUTION = "solution-seen";
     private static final String HINT = "hint-";
+    private static final String LATER_HINT = "later-hint-";
 
     private final Path dir;
     private final Path steps;
@@ -173,12 +174,21 @@ public final class Attempt {
                 && DirectoryLock.isHeld(dir);
     }
 
+    /** Reading a hint after a success isn't help, and doesn't count here. */
     public int hintsUsed() {
-        return IntStream.rangeClosed(1, Page.HINTS).filter(i -> has(HINT + i)).max().orElse(0);
+        return highest(HINT);
+    }
+
+    public int hintsShown() {
+        return Math.max(hintsUsed(), highest(LATER_HINT));
+    }
+
+    private int highest(String prefix) {
+        return IntStream.rangeClosed(1, Page.HINTS).filter(i -> has(prefix + i)).max().orElse(0);
     }
 
     public void recordHints(int count) {
-        add(HINT + Math.min(count, Page.HINTS));
+        add((isSolved() ? LATER_HINT : HINT) + Math.min(count, Page.HINTS));
     }
 
     public boolean isSolved() {

@@ -109,7 +109,7 @@ final class RunningChallenge implements ChallengeProbe {
         return new Task(
                 challenge.title().words(),
                 challenge.task().words(),
-                challenge.hints().stream().limit(attempt.hintsUsed()).map(Text::words).toList(),
+                challenge.hints().stream().limit(attempt.hintsShown()).map(Text::words).toList(),
                 challenge.hints().size(),
                 ReadyText.setVariables(dir, ShellSyntax.current(), name()),
                 command("solution"),

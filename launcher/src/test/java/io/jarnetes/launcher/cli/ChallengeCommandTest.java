@@ -78,9 +78,30 @@ class ChallengeCommandTest {
         return folder.toString();
     }
 
+    private void connect(Path dir) {
+        env.put(DataDirectory.VARIABLE, dir.toString());
+        env.put("KUBECONFIG", dir.resolve("pki/admin.kubeconfig").toString());
+        env.put("ETCDCTL_CACERT", dir.resolve("pki/etcd/ca.crt").toString());
+    }
+
+    @Test
+    void helpWarnsAShellThatPointsToAnotherCluster() throws Exception {
+        Path dir = started("mine");
+        for (String name : List.of(DataDirectory.VARIABLE, "KUBECONFIG", "ETCDCTL_CACERT")) {
+            connect(dir);
+            env.put(name, dir + "-production");
+            assertThat(run("hint").output()).contains("ANOTHER cluster");
+            assertThat(run("solution").output()).containsSubsequence("ANOTHER cluster", "del /a");
+            assertThat(run("solution", "--commands").output())
+                    .startsWith(". ")
+                    .containsSubsequence("jarnetes.env", " || exit\n", "del /a");
+        }
+    }
+
     @Test
     void hintsComeOneByOneAndThenAllAgain() throws Exception {
         Path dir = started("mine");
+        connect(dir);
         assertThat(run("hint").output()).isEqualTo("mine: A title\n\nHint 1 of 3:\nFirst.\n");
         // The console's button does this.
         Attempt.current(dir).orElseThrow().recordHints(2);
@@ -94,6 +115,7 @@ class ChallengeCommandTest {
     void theListShowsTheHelpThatWasTaken() throws Exception {
         Path dir = started("mine");
         run("hint");
+        connect(dir);
         env.put(CommandName.VARIABLE, "/opt/run");
         assertThat(run("solution").output()).endsWith("The cause.\n\n  /opt/run etcdctl del /a\n");
         assertThat(run("solution", "--commands").output()).isEqualTo("jarnetes etcdctl del /a\n");
@@ -103,6 +125,8 @@ class ChallengeCommandTest {
                 .startsWith("first-day\n")
                 .endsWith("\nmine\n");
         Attempt.current(dir).orElseThrow().recordSolved();
+        run("hint");
+        assertThat(run("hint").output()).contains("Third.");
         env.remove("JARNETES_CHALLENGES_DIR");
         assertThat(run("list", "-o", "json", "--data-dir=" + dir).output())
                 .containsSubsequence("\"new\"", "\"mine\"", "\"solved\"", "\"hintsUsed\" : 1");

@@ -11,10 +11,13 @@ import io.jarnetes.launcher.challenge.format.Text;
 import io.jarnetes.launcher.cluster.UpConsole;
 import io.jarnetes.launcher.directory.ChallengeContainer;
 import io.jarnetes.launcher.directory.ChallengeFiles;
+import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.up.ReadyText;
+import io.jarnetes.os.UserShell;
+import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -126,10 +129,7 @@ public record Student(Attempts attempts, Screen screen, Invocation invocation) {
         screen.say("\nGoals:", "\n目標：");
         challenge.goals().texts().forEach(goal -> screen.line("  - " + goal.in(screen.language())));
         screen.say(
-                "\nConnect your shell:\n\n  %s\n",
-                "\n連接你的 shell：\n\n  %s\n",
-                ReadyText.setVariables(
-                        attempt.dir(), ShellSyntax.current(), CommandName.of(invocation.env())));
+                "\nConnect your shell:\n\n  %s\n", "\n連接你的 shell：\n\n  %s\n", connectLine(attempt));
         screen.say(
                 "Then `%s` checks the goals, and `%s` helps.",
                 "之後可用 `%s` 檢查目標，用 `%s` 取得提示。",
@@ -213,10 +213,11 @@ public record Student(Attempts attempts, Screen screen, Invocation invocation) {
     public void hint(String word) {
         Attempt attempt = attempts.require(word);
         List<Text> hints = Challenge.stored(attempt.dir()).hints();
-        int used = attempt.hintsUsed();
+        int used = attempt.hintsShown();
         int last = Math.min(used + 1, hints.size());
         attempt.recordHints(last);
         screen.title(attempt);
+        warnUnlessConnected(attempt);
         for (int number = used == hints.size() ? 1 : last; number <= last; number++) {
             screen.say("Hint %d of %d:", "提示 %d／%d：", number, hints.size());
             screen.markdown(hints.get(number - 1));
@@ -263,11 +264,47 @@ public record Student(Attempts attempts, Screen screen, Invocation invocation) {
             attempt.recordSolutionSeen();
         }
         if (commands) {
+            if (!isConnected(attempt)) {
+                // A script that is piped into sh runs before anybody can read a warning.
+                screen.line(
+                        ". "
+                                + new ShellSyntax(UserShell.SH)
+                                        .quoted(DataDirectory.envFile(attempt.dir()))
+                                + " || exit");
+            }
             challenge.repair().forEach(script -> screen.line(script.commands().stripTrailing()));
         } else {
             screen.title(attempt);
+            warnUnlessConnected(attempt);
             screen.markdown(challenge.solution());
+            if (challenge.repair().stream()
+                    .anyMatch(script -> script.commands().contains("until "))) {
+                screen.say(
+                        "\nThe commands are for sh. If an `until` loop doesn't end, press Ctrl-C;\n`%s` says what is missing.",
+                        "\n這些是 sh 的指令。如果 `until` 迴圈一直沒有結束，請按 Ctrl-C；\n`%s` 會說明還缺什麼。",
+                        command("check", attempt));
+            }
         }
+    }
+
+    /** Hints and solutions have commands that would damage a real cluster. */
+    private void warnUnlessConnected(Attempt attempt) {
+        if (!isConnected(attempt)) {
+            screen.say(
+                    "Commands in this shell may change ANOTHER cluster. Connect it first:\n\n  %s\n",
+                    "在這個 shell 執行的指令可能會改到「別的」cluster。請先連接：\n\n  %s\n", connectLine(attempt));
+        }
+    }
+
+    private boolean isConnected(Attempt attempt) {
+        return Stream.of(DataDirectory.VARIABLE, "KUBECONFIG", "ETCDCTL_CACERT")
+                .map(name -> invocation.env().getOrDefault(name, "") + File.separator)
+                .allMatch(path -> path.startsWith(attempt.dir() + File.separator));
+    }
+
+    private String connectLine(Attempt attempt) {
+        return ReadyText.setVariables(
+                attempt.dir(), ShellSyntax.current(), CommandName.of(invocation.env()));
     }
 
     public void stop(String word) {
