@@ -24,7 +24,8 @@ goals:
       - unchanged: {object: configmap/order-1, namespace: shop, paths: [.data]}
       - kept: {object: configmap/order-2, namespace: shop}
       - unchanged: {object: configmap/order-2, namespace: shop, paths: [.data]}
-  - text: The Deployment web in shop has two ready Pods.
-    zh-TW: shop 裡的 Deployment web 有兩個就緒的 Pod。
+  - text: The Deployment web in shop has its old image, and two ready Pods.
+    zh-TW: shop 裡的 Deployment web 使用原本的 image，而且有兩個就緒的 Pod。
     checks:
       - ready: {object: deployment/web, namespace: shop, replicas: 2}
+      - unchanged: {object: deployment/web, namespace: shop, paths: [..image]}

@@ -23,15 +23,12 @@ goals:
       - ready: {object: deployment/web, namespace: shop, replicas: 3}
       - running: kube-controller-manager
       - running: kube-scheduler
-  - text: No component has more permissions than before the maintenance.
-    zh-TW: 沒有任何元件的權限比維護之前更大。
+  - text: The components do their work as the same users as before, with no more permissions.
+    zh-TW: 各元件以原本的身分正常工作，權限也沒有變大。
     checks:
       - cannot: {user: "system:kube-proxy", verb: list, resource: secrets}
       - cannot: {user: "system:kube-proxy", verb: update, resource: leases, namespace: kube-system}
       - cannot: {user: "system:kube-controller-manager", verb: create, resource: clusterrolebindings}
-      - not:
-          field:
-            object: pod/kube-controller-manager-controlplane
-            namespace: kube-system
-            path: .spec.containers[0]
-            matches: admin\.kubeconfig
+      # The Pods come first, so that the reason doesn't name the second cause.
+      - ready: {object: deployment/web, namespace: shop, replicas: 3}
+      - certificate: pki/kube-controller-manager.crt

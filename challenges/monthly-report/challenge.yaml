@@ -10,8 +10,8 @@ goals:
     zh-TW: 報表程式可以列出 shop 裡的 Pod。
     checks:
       - can: {user: "system:serviceaccount:finance:report", verb: list, resource: pods, namespace: shop}
-  - text: It can't change the shop, read its Secrets, or list the Pods of other teams.
-    zh-TW: 它不能修改商店、不能讀取商店的 Secret，也不能列出其他團隊的 Pod。
+  - text: It can't change the shop, read its logs or other objects, or list the Pods of other teams.
+    zh-TW: 它不能修改商店、不能讀取商店的 log 或其他物件，也不能列出其他團隊的 Pod。
     checks:
       - cannot: {user: "system:serviceaccount:finance:report", verb: create, resource: pods, namespace: shop}
       - cannot: {user: "system:serviceaccount:finance:report", verb: update, resource: pods, namespace: shop}
@@ -20,6 +20,9 @@ goals:
       - cannot: {user: "system:serviceaccount:finance:report", verb: patch, resource: deployments, namespace: shop}
       - cannot: {user: "system:serviceaccount:finance:report", verb: get, resource: secrets, namespace: shop}
       - cannot: {user: "system:serviceaccount:finance:report", verb: list, resource: secrets, namespace: shop}
+      - cannot: {user: "system:serviceaccount:finance:report", verb: list, resource: configmaps, namespace: shop}
+      - cannot: {user: "system:serviceaccount:finance:report", verb: list, resource: deployments, namespace: shop}
+      - cannot: {user: "system:serviceaccount:finance:report", verb: get, resource: pods, subresource: log, namespace: shop}
       - cannot: {user: "system:serviceaccount:finance:report", verb: list, resource: pods, namespace: kube-system}
       - cannot: {user: "system:serviceaccount:finance:report", verb: list, resource: pods, namespace: default}
   - text: Other ServiceAccounts still can't list the shop's Pods.

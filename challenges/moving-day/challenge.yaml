@@ -17,9 +17,15 @@ goals:
     checks:
       - ready: {object: deployment/web, namespace: shop, replicas: 2}
       - admits: pod.yaml
-  - text: The platform team's rules are as strict as before.
-    zh-TW: 平台團隊的規則和原本一樣嚴格。
+  - text: The platform team's rules apply to new Pods, and are as strict as before.
+    zh-TW: 平台團隊的規則會套用到新的 Pod，而且和原本一樣嚴格。
     checks:
+      # The symptom comes first, so that the reason doesn't name the webhook.
+      - admits: pod.yaml
+      - field:
+          object: validatingwebhookconfiguration/image-check
+          path: .webhooks[*].clientConfig.service.namespace
+          equals: platform
       - unchanged:
           object: validatingwebhookconfiguration/image-check
           paths:

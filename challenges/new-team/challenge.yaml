@@ -20,9 +20,10 @@ goals:
     checks:
       - ready: {object: deployment/api, namespace: search}
       - unchanged: {object: resourcequota/budget, namespace: search, paths: [.spec]}
-      # Pods that were created while the quota was lifted use none of it.
-      - field:
-          object: resourcequota/budget
-          namespace: search
-          path: .status.used.*
-          matches: '^[1-9]\S* [1-9]\S*$'
+      # Pods that were created while the quota was lifted may use none of it, or too much.
+      # The requests come from the Deployment or from a LimitRange.
+      - any:
+          - field: {object: deployment/api, namespace: search, path: ..resources, matches: '[1-9]'}
+          - field: {object: resourcequota/budget, namespace: search, path: .status.used, matches: '[1-9]'}
+      - field: {object: resourcequota/budget, namespace: search, path: .status.used.requests\.cpu, at-most: 1}
+      - field: {object: resourcequota/budget, namespace: search, path: .status.used.requests\.memory, at-most: 1Gi}

@@ -1,16 +1,21 @@
 topic: workloads
 level: 2
-cluster: {members: 1}
+cluster:
+  members: 1
+  flags:
+    # The Pod's events must still be there when the student comes back on another day.
+    kube-apiserver: {event-ttl: 8760h}
 setup:
   - apply: disk.yaml
   - apply: shop.yaml
   - wait: {field: {object: persistentvolume/orders-disk, path: .status.phase, equals: Released}}
   - wait: {count: {resource: pods, namespace: shop, equals: 1}}
 goals:
-  - text: The Deployment db has a ready Pod.
-    zh-TW: Deployment db 有一個就緒的 Pod。
+  - text: The Deployment db has its old image, and a ready Pod.
+    zh-TW: Deployment db 使用原本的 image，而且有一個就緒的 Pod。
     checks:
       - ready: {object: deployment/db, namespace: shop}
+      - unchanged: {object: deployment/db, namespace: shop, paths: [..image]}
   - text: It mounts the PV orders-disk through the PVC orders.
     zh-TW: 它透過 PVC orders 掛載 PV orders-disk。
     checks:

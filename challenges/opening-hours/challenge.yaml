@@ -6,8 +6,8 @@ setup:
   - wait: {ready: {object: deployment/web, namespace: shop, replicas: 2}}
   - wait: {ready: {object: deployment/mailer, namespace: shop}}
 goals:
-  - text: The Service web leads to both Pods of the Deployment web on port 80, and to no others.
-    zh-TW: Service web 會把流量送到 Deployment web 兩個 Pod 的 port 80，而且不會送到其他 Pod。
+  - text: Port 80 of the Service web leads to both Pods of the Deployment web on port 80, and to no others.
+    zh-TW: Service web 會把 port 80 的流量送到 Deployment web 兩個 Pod 的 port 80，而且不會送到其他 Pod。
     checks:
       - ready: {object: service/web, namespace: shop, replicas: 2}
       - field:
@@ -16,20 +16,13 @@ goals:
           path: .subsets[*].addresses[*].targetRef.name
           matches: '^web-\S+( web-\S+)+$'
       - field: {object: endpoints/web, namespace: shop, path: ..port, matches: '\b80\b'}
-  - text: The Service will also find the Pods that replace them.
-    zh-TW: 這些 Pod 換新之後，Service 也找得到新的 Pod。
+      - field: {object: service/web, namespace: shop, path: ..port, matches: '\b80\b'}
+  - text: That will still be so after the next rollout.
+    zh-TW: 下一次 rollout 之後也仍然如此。
     checks:
       - ready: {object: service/web, namespace: shop}
-      - field: {object: service/web, namespace: shop, path: .spec.selector.*, matches: .}
-      # Either side may change, but labels that were put on the Pods by hand don't last.
-      - any:
-          - not:
-              field: {object: service/web, namespace: shop, path: .spec.selector.app, equals: website}
-          - field:
-              object: deployment/web
-              namespace: shop
-              path: .spec.template.metadata.labels.app
-              equals: website
+      - selects: {object: service/web, namespace: shop, pods-of: deployment/web}
+      - not: {selects: {object: service/web, namespace: shop, pods-of: deployment/mailer}}
   - text: The Deployment web still has two ready Pods, and mailer has one.
     zh-TW: Deployment web 仍然有兩個就緒的 Pod，mailer 有一個。
     checks:

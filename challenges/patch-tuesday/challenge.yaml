@@ -18,8 +18,10 @@ goals:
     zh-TW: Deployment web 至少有兩個就緒的 Pod。
     checks:
       - ready: {object: deployment/web, namespace: shop, replicas: 2}
-  - text: A later drain still can't take all of them away at once.
-    zh-TW: 之後再 drain 時，這些 Pod 仍然不會同時全被移走。
+  - text: A later drain can finish too, and can't take all of them away at once.
+    zh-TW: 之後的 drain 也能順利完成，而且這些 Pod 不會同時全被移走。
     checks:
+      # The symptom comes first, so that the reason doesn't name the PDB.
+      - count: {resource: pods, namespace: shop, fields: spec.nodeName=node-0, equals: 0}
       - field: {object: poddisruptionbudget/web, namespace: shop, path: .status.desiredHealthy, at-least: 1}
-      - field: {object: poddisruptionbudget/web, namespace: shop, path: .status.currentHealthy, at-least: 2}
+      - field: {object: poddisruptionbudget/web, namespace: shop, path: .status.disruptionsAllowed, at-least: 1}

@@ -1,6 +1,10 @@
 topic: workloads
 level: 1
-cluster: {members: 1}
+cluster:
+  members: 1
+  flags:
+    # The Pod's events must still be there when the student comes back on another day.
+    kube-apiserver: {event-ttl: 8760h}
 setup:
   - apply: shop.yaml
   - wait: {ready: {object: deployment/web, namespace: shop, replicas: 3}}

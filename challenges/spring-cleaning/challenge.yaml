@@ -17,7 +17,7 @@ goals:
     zh-TW: shop 裡的 Deployment web 使用原本的 image，而且有兩個就緒的 Pod。
     checks:
       - ready: {object: deployment/web, namespace: shop, replicas: 2}
-      - unchanged: {object: deployment/web, namespace: shop, paths: [".spec.template.spec.containers[*].image"]}
+      - unchanged: {object: deployment/web, namespace: shop, paths: [..image]}
   - text: The ConfigMap invoices in billing is untouched.
     zh-TW: billing 裡的 ConfigMap invoices 原封不動。
     checks:

@@ -34,4 +34,4 @@ spec:
     spec:
       containers:
         - name: web
-          image: nginx:1.27
+          image: registry.example.com/shop/web:${random:build}

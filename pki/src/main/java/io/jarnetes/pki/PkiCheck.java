@@ -107,6 +107,18 @@ public final class PkiCheck {
                         .isEmpty();
     }
 
+    /** Whether the current user of an accepted kubeconfig has an administrator's certificate. */
+    public static boolean logsInAsAdministrator(Path file) {
+        Kubeconfig config = new Kubeconfig(file);
+        KubeconfigEntries entries = config.entries();
+        String pem = config.pem(entries.user(entries.current("user")), Kubeconfig.CERTIFICATE);
+        if (pem.isEmpty()) {
+            return false;
+        }
+        List<X509Certificate> chain = PemFiles.parse(pem, file.toString(), Pem::certificates);
+        return CertificateRules.hasSubject(chain.getFirst(), "O=system:masters");
+    }
+
     /** Returns all certificates of the CA's file; the first one signs. */
     private List<X509Certificate> requireAuthority(Profile.Authority authority) {
         Path file = pki.certificate(authority.file());

@@ -89,6 +89,7 @@ final class Certificates {
         Shortfall.CREDENTIALS.failUnless(
                 rules(cluster).acceptsKubeconfig(profile, kubeconfig, trusted), name);
         if (LeaderLease.COMPONENTS.contains(name) || name.startsWith("node-")) {
+            Shortfall.OTHER_USER.failUnless(!PkiCheck.logsInAsAdministrator(kubeconfig), name);
             new RunningCheck(name).require(cluster);
             Shortfall.OUTDATED.failUnless(
                     !Launch.last(cluster.dir, Switches.NODES).hasChanged(kubeconfig), name);

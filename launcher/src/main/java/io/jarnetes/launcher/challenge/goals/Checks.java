@@ -29,6 +29,7 @@ public final class Checks {
         parsers.put("kept", objects::kept);
         parsers.put("unchanged", objects::unchanged);
         parsers.put("field", objects::field);
+        parsers.put("selects", objects::selects);
         parsers.put("count", objects::count);
         RequestChecks requests = new RequestChecks(this, folder);
         parsers.put("can", entry -> requests.can(entry, true));

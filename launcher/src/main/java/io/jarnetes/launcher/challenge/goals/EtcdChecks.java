@@ -54,9 +54,16 @@ final class EtcdChecks {
                         Certificates.path(cluster, Inspection.API_SERVER, "etcd-keyfile"));
         String root = ExtraArgs.etcdPrefix(cluster.pki.options().components());
         try (StoreProbe etcd = new StoreProbe(config, cluster.limit)) {
-            etcd.checkAccess(root + "/health");
+            requireAccess(etcd, root + "/health", Shortfall.NO_WRITES);
+            requireAccess(etcd, "compact_rev_key", Shortfall.NO_COMPACTION);
+        }
+    }
+
+    private static void requireAccess(StoreProbe etcd, String key, Shortfall denied) {
+        try {
+            etcd.checkAccess(key);
         } catch (ClientException e) {
-            throw ClientException.isDenial(e.text()) ? Shortfall.NO_WRITES.found() : e;
+            throw ClientException.isDenial(e.text()) ? denied.found() : e;
         }
     }
 
@@ -78,9 +85,10 @@ final class EtcdChecks {
             cluster.requireAll(
                     ours.stream().<Rule>map(each -> new RunningCheck(each.name())).toList());
             Shortfall.NOT_VOTING.failUnless(
+                    listed.stream().noneMatch(MemberReader.Listed::learner));
+            Shortfall.WEAKENED.failUnless(
                     listed.size() <= ours.size()
-                            && listed.stream()
-                                    .noneMatch(each -> each.learner() || each.name().isEmpty()));
+                            && listed.stream().noneMatch(each -> each.name().isEmpty()));
             Shortfall.DISAGREE.failUnless(areOneCluster(listed, ours));
             Shortfall.MEMBERS.failUnless(bounds.contains(listed.size()), listed.size());
         };

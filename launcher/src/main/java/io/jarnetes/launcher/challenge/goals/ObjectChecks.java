@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** The checks of objects' presence and content. */
 record ObjectChecks(Checks checks) {
@@ -124,6 +125,31 @@ record ObjectChecks(Checks checks) {
         } catch (RegexpException e) {
             throw entry.mistake(String.valueOf(e.getMessage()));
         }
+    }
+
+    /** Judges the template, because a Pod's other labels don't outlast a rollout. */
+    Rule selects(Entry entry) {
+        entry.keys("object", "namespace", "pods-of");
+        ObjectRef service = ofKind(entry, "object", List.of("services"));
+        ObjectRef workload =
+                ofKind(entry, "pods-of", List.of("deployments", "statefulsets", "daemonsets"));
+        return cluster -> {
+            JsonNode selector = cluster.object(service).at("spec", "selector");
+            JsonNode labels = cluster.object(workload).at("spec", "template", "metadata", "labels");
+            Shortfall.NOT_SELECTED.failUnless(
+                    !selector.isEmpty() && labels.properties().containsAll(selector.properties()),
+                    service,
+                    workload);
+        };
+    }
+
+    private static ObjectRef ofKind(Entry entry, String key, List<String> plurals) {
+        ObjectRef object = ObjectRef.parse(entry, key);
+        if (!plurals.contains(
+                Kinds.BUILT_IN.named(object.kind()).map(Resource::plural).orElse(""))) {
+            throw entry.get(key).mistake(key + " is for " + String.join(", ", plurals) + " here");
+        }
+        return object;
     }
 
     Rule count(Entry entry) {

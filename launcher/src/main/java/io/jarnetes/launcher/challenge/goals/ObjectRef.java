@@ -14,7 +14,11 @@ public record ObjectRef(String kind, String name, String namespace) {
 
     /** Reads {@code object} and {@code namespace}. The caller refuses unknown keys. */
     public static ObjectRef parse(Entry entry) {
-        Entry object = entry.get("object");
+        return parse(entry, "object");
+    }
+
+    static ObjectRef parse(Entry entry, String key) {
+        Entry object = entry.get(key);
         String[] parts =
                 object.matching(
                                 Kinds.NAME + "/[^/\\p{Cntrl}]+",

@@ -208,6 +208,7 @@ class ChecksTest {
                     absent: {object: rols.rbac.authorization.k8s.io/a} | no resource type
                     kept: {object: secret/db, namespace: shop}        | is the namespace right
                     unchanged: {object: secret/db, paths: [.dtaa]}    | selects nothing
+                    selects: {object: svc/web, pods-of: pod/db-0}     | is for deployments
                     encryption-keys: {without: kye1}                  | no encryption key
                     """)
     void theSetUpReportsWhatItLacks(String check, String mistake) {
