@@ -34,7 +34,7 @@ final class LargeValuesTest {
                 EtcdClient client =
                         new EtcdClient(EtcdClientConfig.of(List.of(url), null), runtime.loops())) {
             server.awaitReady(READY_MILLIS);
-            EtcdClientKv kv = new EtcdClientKv(client);
+            EtcdClientKv kv = new EtcdClientKv(client, "/registry/");
             assertThatThrownBy(() -> kv.put("a", new byte[2_500_000], 0))
                     .hasMessage(
                             "rpc error: code = ResourceExhausted desc = trying to send message larger than max (2500008 vs. 2097152)");

@@ -48,7 +48,7 @@ final class ScanTest {
                 last = await(client.kv().put(key, key)).header().revision();
             }
             await(client.kv().put(Keys.utf8("/b"), new byte[0]));
-            EtcdClientKv kv = new EtcdClientKv(client);
+            EtcdClientKv kv = new EtcdClientKv(client, "/registry/");
             List<EtcdKv.Kv> seen = new ArrayList<>();
             assertThat(kv.scan("/a/", "/a0", 0, seen::add)).isEqualTo(last + 1);
             assertThat(seen).hasSize(KEYS);

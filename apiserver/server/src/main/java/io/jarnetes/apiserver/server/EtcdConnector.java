@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server;
 
 import io.jarnetes.apiserver.server.http.Loops;
 import io.jarnetes.apiserver.server.options.ApiServerConfig;
+import io.jarnetes.apiserver.server.storage.Storage;
 import io.jarnetes.apiserver.server.storage.etcd.EtcdConnection;
 import io.jarnetes.base.tls.Followed;
 import io.jarnetes.base.tls.Tls;
@@ -21,7 +22,8 @@ interface EtcdConnector {
 
     /** Over gRPC, as the flags say. */
     static EtcdConnection overGrpc(ApiServerConfig.Etcd etcd, Loops loops) {
-        return EtcdConnection.open(etcd.endpoints(), tls(etcd), loops.group());
+        return EtcdConnection.open(
+                etcd.endpoints(), Storage.keyPrefix(etcd.prefix()), tls(etcd), loops.group());
     }
 
     /** Follows the files, as upstream reads them for each connection. */

@@ -101,7 +101,7 @@ public final class Storage implements AutoCloseable {
             Supervisor supervisor,
             Log log) {
         this.kv = kv;
-        this.prefix = "/" + settings.prefix().replaceAll("^/+|/+$", "") + "/";
+        this.prefix = keyPrefix(settings.prefix());
         this.codec = codec;
         this.defaults = defaults;
         this.mediaType = settings.mediaType();
@@ -284,6 +284,11 @@ public final class Storage implements AutoCloseable {
     /** For keys that aren't API objects, and for health checks. */
     public EtcdKv kv() {
         return kv;
+    }
+
+    /** The value of {@code --etcd-prefix} with one slash at each end. */
+    public static String keyPrefix(String flag) {
+        return "/" + flag.replaceAll("^/+|/+$", "") + "/";
     }
 
     /** {@code /registry/}. */

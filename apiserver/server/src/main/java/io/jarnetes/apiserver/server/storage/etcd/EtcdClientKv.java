@@ -26,13 +26,15 @@ import org.jspecify.annotations.Nullable;
 public final class EtcdClientKv implements EtcdKv {
 
     private final EtcdClient client;
+    private final String keyPrefix;
     private final Set<WatchClient.Watch> watches = ConcurrentHashMap.newKeySet();
 
     /** Whether members can stream ranges; true until one says that it can't. */
     private volatile boolean streams = true;
 
-    public EtcdClientKv(EtcdClient client) {
+    public EtcdClientKv(EtcdClient client, String keyPrefix) {
         this.client = client;
+        this.keyPrefix = keyPrefix;
     }
 
     @Override
@@ -83,8 +85,9 @@ public final class EtcdClientKv implements EtcdKv {
 
     @Override
     public long revision() {
-        // This key never exists, so the response is only a header.
-        return await(client.kv().range(RangeOptions.key(new byte[] {0}))).header().revision();
+        // No object has the bare prefix as its key, so the response is only a header. A key outside
+        // the prefix would be denied if the server's role in etcd covers only its own keys.
+        return get(keyPrefix).revision();
     }
 
     @Override

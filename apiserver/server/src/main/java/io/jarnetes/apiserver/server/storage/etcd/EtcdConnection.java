@@ -31,14 +31,19 @@ public final class EtcdConnection implements AutoCloseable {
      * Doesn't wait for a response.
      *
      * @param endpoints the members, as URLs or as {@code HOST:PORT}
+     * @param keyPrefix such as {@code /registry/}
      * @param tls null for plain http
      * @throws IllegalArgumentException for an endpoint in another form
      */
     public static EtcdConnection open(
-            List<String> endpoints, @Nullable SslContext tls, EventLoopGroup loops) {
+            List<String> endpoints,
+            String keyPrefix,
+            @Nullable SslContext tls,
+            EventLoopGroup loops) {
         List<URI> urls = endpoints.stream().map(endpoint -> url(endpoint, tls != null)).toList();
         EtcdClient client = new EtcdClient(EtcdClientConfig.of(urls, tls), loops);
-        return new EtcdConnection(new EtcdClientKv(client), client::useEndpoints, client::close);
+        return new EtcdConnection(
+                new EtcdClientKv(client, keyPrefix), client::useEndpoints, client::close);
     }
 
     /** See {@link EtcdClientConfig#url}. */
