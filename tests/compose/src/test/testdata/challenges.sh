@@ -16,7 +16,10 @@ fails 2 'must be in /lab' 'cp -R mine ~; jarnetes challenge start ~/mine'
 connect=$(tools 'jarnetes challenge start ./mine' | grep jarnetes.env)
 fails 1 'not met' 'cd; jarnetes challenge check'
 
-tools "$connect"'
+tools 'jarnetes challenge hint | grep ANOTHER; '"$connect"'
+  ln -sf "$KUBECONFIG" ~/linked
+  hint=$(KUBECONFIG=~/linked jarnetes challenge hint)
+  [[ $hint == *"Hint 2"* && $hint != *ANOTHER* ]]
   [ /etc/kubernetes/manifests -ef /lab/jarnetes-challenges/mine/manifests ]
   etcdctl get /registry/deployments/default/web --keys-only --cacert=/etc/kubernetes/pki/etcd/ca.crt | grep web
   etcdctl member add etcd-2 --learner --peer-urls=https://127.0.0.1:1380
