@@ -6,8 +6,8 @@ setup:
   - wait: {ready: {object: deployment/web, namespace: shop, replicas: 2}}
   - corrupt-data: etcd-2
 goals:
-  - text: The control plane is at full strength, and would survive the loss of any one machine.
-    zh-TW: Control plane 完全恢復，不論少了哪一台機器都能繼續運作。
+  - text: The cluster's storage is at full strength, and would survive the loss of any one machine.
+    zh-TW: Cluster 的儲存系統完全恢復，不論少了哪一台機器都能繼續運作。
     checks:
       - members: {at-least: 3}
   - text: The cluster accepts changes.

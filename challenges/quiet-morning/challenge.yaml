@@ -11,8 +11,8 @@ goals:
     zh-TW: Cluster 可以寫入。
     checks:
       - writable: {}
-  - text: The control plane is at full strength, and would survive the loss of any one machine.
-    zh-TW: Control plane 完全恢復，不論少了哪一台機器都能繼續運作。
+  - text: The cluster's storage is at full strength, and would survive the loss of any one machine.
+    zh-TW: Cluster 的儲存系統完全恢復，不論少了哪一台機器都能繼續運作。
     checks:
       - members: {at-least: 3}
   - text: In shop, the ConfigMap orders and the Deployment web are untouched, and web has two ready Pods.
