@@ -91,7 +91,8 @@ class ChallengeCommandsTest {
         type(CONNECTED + "jarnetes member start etcd-1");
         Eventually.until("etcd answers", () -> !type(RECONNECTED + "etcdctl del /a").isEmpty());
         assertThat(type(CONNECTED + "jarnetes challenge check --wait=5m"))
-                .contains("Solved", "start first-day");
+                .contains("Solved")
+                .doesNotContain("Next");
     }
 
     private void startsOnceAndResets() {
