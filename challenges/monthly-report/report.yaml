@@ -19,4 +19,4 @@ spec:
           restartPolicy: Never
           containers:
             - name: report
-              image: registry.example.com/finance/report:7
+              image: finance/report:7

@@ -15,7 +15,7 @@ spec:
     spec:
       containers:
         - name: image-check
-          image: registry.example.com/platform/image-check:3
+          image: platform/image-check:3
 ---
 apiVersion: v1
 kind: Service

@@ -11,4 +11,4 @@ spec:
     spec:
       containers:
         - name: api
-          image: registry.example.com/search/api:1
+          image: search/api:1

@@ -31,7 +31,7 @@ spec:
     spec:
       containers:
         - name: mailer
-          image: registry.example.com/shop/mailer:12
+          image: shop/mailer:12
 ---
 apiVersion: v1
 kind: Service

@@ -15,7 +15,7 @@ setup:
         spec:
           template:
             spec:
-              containers: [{name: web, image: "registry.example.com/shop/web:404"}]
+              containers: [{name: web, image: "shop/web:404"}]
   - wait: {count: {resource: pods, namespace: shop, equals: 4}}
 goals:
   - text: The Deployment web has finished its rollout, and has three ready Pods.
@@ -30,4 +30,4 @@ goals:
           object: deployment/web
           namespace: shop
           path: .spec.template.spec.containers[*].image
-          equals: registry.example.com/shop/web:440
+          equals: shop/web:440

@@ -15,4 +15,4 @@ spec:
     spec:
       containers:
         - name: web
-          image: registry.example.com/shop/web:439
+          image: shop/web:439

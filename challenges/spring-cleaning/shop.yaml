@@ -34,4 +34,4 @@ spec:
     spec:
       containers:
         - name: web
-          image: registry.example.com/shop/web:${random:build}
+          image: shop/web:${random:build}
