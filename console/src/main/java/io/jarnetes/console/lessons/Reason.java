@@ -44,6 +44,6 @@ public enum Reason {
     }
 
     public String in(Language language, Object... details) {
-        return (language == Language.CHINESE ? chinese : english).formatted(details);
+        return language.choose(english, chinese).formatted(details);
     }
 }

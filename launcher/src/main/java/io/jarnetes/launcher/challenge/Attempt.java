@@ -131,6 +131,11 @@ public final class Attempt {
         return get("source");
     }
 
+    /** The argument by which {@code start} finds the challenge's files. */
+    public String nameOrFolder() {
+        return source().isEmpty() ? name() : source();
+    }
+
     /** The time of the last {@code start} or {@code reset}. */
     public Instant started() {
         return Instant.ofEpochMilli(Long.parseLong(get("started")));

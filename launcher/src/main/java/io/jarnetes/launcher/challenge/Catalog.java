@@ -26,12 +26,7 @@ public final class Catalog {
             if (in == null) {
                 throw new IllegalStateException("this jar was built without challenges/order.txt");
             }
-            return new String(in.readAllBytes(), UTF_8)
-                    .lines()
-                    .filter(name ->
-                            Catalog.class.getResource(ROOT + name + "/" + Folder.DEFINITION)
-                                    != null)
-                    .toList();
+            return new String(in.readAllBytes(), UTF_8).lines().toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 public record ChallengeContainer(List<String> upFlags, String consoleAddress) {
 
-    /** In the tools shell, the container's name. */
+    /** The variable that gives the tools shell this container's host name. */
     public static final String HOST_VARIABLE = "JARNETES_CHALLENGE_HOST";
 
     /** Makes /etc/kubernetes in the tools shell lead to the challenge. */

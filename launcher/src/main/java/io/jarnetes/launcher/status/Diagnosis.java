@@ -110,7 +110,7 @@ public final class Diagnosis {
         reportUnexplained();
         if (ChallengeFiles.isChallenge(seen.cures().dir())) {
             table().dropRemarks();
-            // These are about the student's own edits, which must not be ignored silently.
+            // Keep the manifest warnings: students must learn when an edit has no effect.
             manifests.ifPresent(all -> new ManifestCheck(seen, found, all).warn(all.files()));
         }
     }

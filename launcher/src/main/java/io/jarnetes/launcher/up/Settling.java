@@ -24,7 +24,7 @@ final class Settling implements Progress {
 
     private static final Duration POLL = Duration.ofMillis(50);
 
-    /** For the other components, if the one that is awaited is known to be down. */
+    /** How long to keep waiting when the next component is known to be down. */
     private static final Duration BLOCKED_LIMIT = Duration.ofSeconds(1);
 
     private static final Duration QUIET_LIMIT = Duration.ofSeconds(3);

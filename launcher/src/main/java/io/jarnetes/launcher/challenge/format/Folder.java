@@ -198,7 +198,7 @@ public final class Folder {
         return documents.getFirst();
     }
 
-    /** The objects in the file that an entry names. Built-in kinds must fit their schema. */
+    /** Parses a manifest file, and validates objects of built-in kinds against the schema. */
     public synchronized List<Entry> manifests(Entry fileName) {
         String file = file(fileName);
         ManifestReader reader = manifestReader == null ? new ManifestReader() : manifestReader;

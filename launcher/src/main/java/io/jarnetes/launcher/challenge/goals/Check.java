@@ -14,7 +14,7 @@ public final class Check {
         this.preparations = List.copyOf(preparations);
     }
 
-    /** Records what the check compares with, and reports mistakes that depend on the set-up. */
+    /** Saves the expected values in the baseline. Fails if the set-up lacks a named object. */
     void prepare(Baseline baseline) {
         preparations.forEach(each -> each.accept(baseline));
     }

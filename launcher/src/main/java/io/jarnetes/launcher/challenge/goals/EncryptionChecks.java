@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /** The checks of encryption at rest. */
 final class EncryptionChecks {
@@ -38,21 +39,16 @@ final class EncryptionChecks {
         Path file = fileInEffect(cluster).orElseThrow(Shortfall.NO_ENCRYPTION::found);
         String root = ExtraArgs.etcdPrefix(cluster.pki.options().components()) + "/";
         try (Encryption encryption = Encryption.read(file)) {
+            BiConsumer<String, byte[]> check =
+                    (key, value) -> {
+                        Optional<Transformer> by =
+                                UnreadableValues.transformer(encryption, root, key);
+                        Shortfall.NOT_ENCRYPTED.failUnless(
+                                by.isPresent() && hasWritingKey(by.get(), key, value, name),
+                                prefix);
+                    };
             long count =
-                    EtcdMember.requireQuorum(cluster)
-                            .read(etcd ->
-                                    etcd.forEach(
-                                            prefix,
-                                            (key, value) ->
-                                                    Shortfall.NOT_ENCRYPTED.failUnless(
-                                                            UnreadableValues.transformer(
-                                                                            encryption, root, key)
-                                                                    .filter(by ->
-                                                                            hasWritingKey(
-                                                                                    by, key, value,
-                                                                                    name))
-                                                                    .isPresent(),
-                                                            prefix)));
+                    EtcdMember.requireQuorum(cluster).read(etcd -> etcd.forEach(prefix, check));
             if (count == 0) {
                 throw Shortfall.NO_VALUES.unknown(prefix);
             }

@@ -234,7 +234,7 @@ final class Inspection implements AutoCloseable {
                 .orElseThrow(() -> Shortfall.UNKNOWN_KIND.unknown(kind));
     }
 
-    /** Whether the set-up made a CRD for this kind, which is gone now, with all its objects. */
+    /** Whether the set-up created this kind's CRD, and it has since been deleted. */
     boolean wasUninstalled(String kind) {
         return Kinds.BUILT_IN.named(kind).isEmpty()
                 && baseline.kinds()

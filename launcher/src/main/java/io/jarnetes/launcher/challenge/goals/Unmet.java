@@ -9,7 +9,7 @@ final class Unmet extends RuntimeException {
 
     final transient Text reason;
 
-    /** False if an error kept the check from being judged. */
+    /** True if the check is known to be false; false if an error prevented an answer. */
     final boolean certain;
 
     Unmet(Text reason, boolean certain) {

@@ -36,7 +36,7 @@ record Original(Folder folder, String path) {
 
     /** The original as it is now, or the stored copy if the original is gone. */
     static Original latest(Attempt attempt) {
-        String word = attempt.source().isEmpty() ? attempt.name() : attempt.source();
+        String word = attempt.nameOrFolder();
         boolean exists =
                 attempt.source().isEmpty() ? Catalog.names().contains(word) : isFolder(word);
         return exists ? named(word) : stored(attempt);
@@ -102,12 +102,7 @@ record Original(Folder folder, String path) {
                 "%s holds another challenge%s; choose another --data-dir, or replace it with `jarnetes challenge reset %s --data-dir %s`"
                         .formatted(
                                 dir,
-                                held == null
-                                        ? ""
-                                        : ", "
-                                                + (held.source().isEmpty()
-                                                        ? held.name()
-                                                        : held.source()),
+                                held == null ? "" : ", " + held.nameOrFolder(),
                                 syntax.quoted(isBuiltIn() ? folder.name() : path),
                                 syntax.quoted(dir)));
     }

@@ -43,8 +43,7 @@ public final class ProgressList {
         Map<String, List<Attempt>> bySource = new LinkedHashMap<>();
         Catalog.names().forEach(name -> bySource.put(name, new ArrayList<>()));
         for (Attempt each : attempts.all()) {
-            String source = each.source().isEmpty() ? each.name() : each.source();
-            bySource.computeIfAbsent(source, _ -> new ArrayList<>()).add(each);
+            bySource.computeIfAbsent(each.nameOrFolder(), _ -> new ArrayList<>()).add(each);
         }
         bySource.forEach((source, found) ->
                 rows.add(

@@ -174,7 +174,7 @@ record ObjectSteps(Folder folder) {
         }
         run.awaitInformers();
         for (String name : LeaderLease.COMPONENTS) {
-            // A leader would go on working until its next renewal.
+            // Without a restart, a leader notices the changed Lease only at its next renewal.
             if (path.equals(LeaderLease.path(name)) && run.stage().is(name, State.RUNNING)) {
                 run.restart(List.of(name));
             }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the set-up steps promise a teacher. The sample chooses one group of them. */
+/** Tests the set-up steps on a real cluster. Each run samples one group of steps. */
 @Tag("kubernetes")
 @SuppressWarnings("NullAway.Init") // set before each test
 class ChallengeSetupTest {
