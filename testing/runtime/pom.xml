@@ -12,7 +12,7 @@
   <artifactId>runtime</artifactId>
   <packaging>pom</packaging>
   <name>Jarnetes runtime</name>
-  <description>The Kubernetes control plane that io.jarnetes:testing runs, on any system. It needs Java 25 or newer. With a classifier, it brings a Java and a start-up cache for that kind of machine.</description>
+  <description>The Kubernetes control plane that io.jarnetes:testing runs, on any system. It needs Java 25 or newer, unless it brings a Java for that kind of machine.</description>
 
   <dependencies>
     <!-- As inherited, this would reach the users' projects, and could replace their version. -->
@@ -23,7 +23,7 @@
     </dependency>
   </dependencies>
 
-  <!-- Only hack/package builds this: it makes both jars first. -->
+  <!-- Only hack/package builds this: it makes the jar first. -->
   <build>
     <plugins>
       <plugin>
@@ -43,8 +43,21 @@
                   <file>${project.build.directory}/runtime.jar</file>
                   <type>jar</type>
                 </artifact>
+              </artifacts>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- For repositories that serve several kinds of machines. -->
+            <id>classifier</id>
+            <phase>package</phase>
+            <goals>
+              <goal>attach-artifact</goal>
+            </goals>
+            <configuration>
+              <skipAttach>${jarnetes.small}</skipAttach>
+              <artifacts>
                 <artifact>
-                  <file>${project.build.directory}/runtime-${jarnetes.platform}.jar</file>
+                  <file>${project.build.directory}/runtime.jar</file>
                   <type>jar</type>
                   <classifier>${jarnetes.platform}</classifier>
                 </artifact>

@@ -78,9 +78,10 @@ class ReleaseTest {
         script(
                 "hack/package",
                 """
-                [ $1 = --maven ] || exec touch "${@: -1}" launcher/target/jarnetes.jar
+                [[ $1 = --maven* ]] || exec touch "${@: -1}" launcher/target/jarnetes.jar
                 mkdir -p "$2/io/jarnetes/runtime/1-SNAPSHOT" && cd "$_"
-                touch maven-metadata.xml runtime-1-20260101.120000-1{,-linux-$(uname -m)}.jar
+                touch maven-metadata.xml runtime-1-20260101.120000-1.{pom,jar}
+                [ $1 = --maven-small ] || touch runtime-1-20260101.120000-1-linux-$(uname -m).jar
                 """);
         String list =
                 " && cd launcher/target/release && ls && cat *maven* | tar -tiz | grep -o '[^/]*$'";
@@ -88,13 +89,15 @@ class ReleaseTest {
     }
 
     @Test
-    void noFileComesFromTwoMachines() throws IOException {
+    void everyRepositoryIsWholeAndComesFromOneMachine() throws IOException {
         script("bin/gh", "echo \"$@\"");
         assertThat(filesOn("arm64", "aarch64").lines())
                 .containsExactlyInAnyOrder(
                         "jarnetes-1-SNAPSHOT-linux-aarch64.tar.gz",
                         "jarnetes_1-SNAPSHOT_arm64.deb",
                         "jarnetes-1-SNAPSHOT-maven-linux-aarch64.tar.gz",
+                        "runtime-1-SNAPSHOT.pom",
+                        "runtime-1-SNAPSHOT.jar",
                         "runtime-1-SNAPSHOT-linux-aarch64.jar");
         assertThat(release("1", "v1", IMAGE, "publish").output()).contains("has no jarnetes.jar");
         assertThat(filesOn("amd64", "x86_64").lines())
@@ -103,8 +106,11 @@ class ReleaseTest {
                         "jarnetes-1-SNAPSHOT-linux-x86_64.tar.gz",
                         "jarnetes_1-SNAPSHOT_amd64.deb",
                         "jarnetes-1-SNAPSHOT-maven-linux-x86_64.tar.gz",
+                        "runtime-1-SNAPSHOT.pom",
+                        "runtime-1-SNAPSHOT.jar",
                         "runtime-1-SNAPSHOT-linux-x86_64.jar",
                         "jarnetes-1-SNAPSHOT-maven.tar.gz",
+                        "runtime-1-SNAPSHOT.pom",
                         "runtime-1-SNAPSHOT.jar");
         assertThat(release("1", "v1", IMAGE, "publish").output())
                 .contains(" jarnetes.jar ", "JARNETES_IMAGE=" + IMAGE + ":1");
