@@ -57,6 +57,7 @@
     <module>hack/benchmarks</module>
     <module>testing/defaults</module>
     <module>testing/junit</module>
+    <module>testing/core</module>
     <module>tests</module>
     <module>tests/support</module>
     <module>tests/architecture</module>

@@ -27,7 +27,7 @@
       <dependencies>
         <dependency>
           <groupId>io.jarnetes</groupId>
-          <artifactId>testing</artifactId>
+          <artifactId>testing-core</artifactId>
           <version>${project.version}</version>
           <type>pom</type>
           <scope>test</scope>

@@ -17,5 +17,13 @@
       <version>${project.version}</version>
       <type>pom</type>
     </dependency>
+    <!--
+      Fabric8's Jackson fails with older annotations, such as those that Testcontainers brings at
+      this depth. An older Jackson works with newer ones. This must be Fabric8's version.
+    -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-annotations</artifactId>
+    </dependency>
   </dependencies>
 </project>
