@@ -28,6 +28,7 @@ class FlagWarningsTest {
                 "profiling=false enable-aggregator-routing permit-address-sharing",
                 "runtime-config=batch/v1/cronjobs=false,/v1/pods=0",
                 "feature-gates=WatchList=false,WatchList=true,AllAlpha=false",
+                "feature-gates=ReloadKubeletClientCAFile=true,SystemdWatchdog=true",
                 "runtime-config=api/all=true,api/v1=true,resource.k8s.io/v1beta1,gone/v1=false"
             })
     void defaultsAndEffectiveValuesGetNone(String words) throws FlagException {
