@@ -34,7 +34,7 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
       - run: mvn --batch-mode --fail-at-end verify
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: first-tier-reports-${{ matrix.runner }}-${{ matrix.java }}
@@ -66,7 +66,7 @@ jobs:
         env:
           HOME: /root
           SAMPLE: ${{ inputs.sample }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: test-reports
