@@ -164,6 +164,18 @@ class ToolchainTest {
     }
 
     @Test
+    void muslWithoutGcompatGetsAdviceBeforeAnyDownload() throws IOException {
+        program("bin/ldd", "echo musl libc >&2; false");
+        prepare("sed -i 's,/lib[*]/ld-linux,lib/ld-linux,' java");
+        assertThat(failure("need_java")).contains("apk add gcompat");
+        jdk(".jdks/25", "25");
+        assertThat(failure("need_maven")).contains("apk add gcompat");
+        assertThat(requests).isEmpty();
+        program("lib/ld-linux-x86-64.so.2", "");
+        ok("need_maven");
+    }
+
+    @Test
     void anotherPlatformGetsAdvice() throws IOException {
         program("bin/uname", "[ $1 = -s ] && echo Linux || echo armv7l");
         assertThat(failure("need_java"))
