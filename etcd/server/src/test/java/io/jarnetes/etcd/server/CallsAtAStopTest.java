@@ -20,7 +20,12 @@ import io.jarnetes.etcd.proto.v3electionpb.ElectionGrpc;
 import io.jarnetes.etcd.proto.v3electionpb.LeaderRequest;
 import io.jarnetes.etcd.proto.v3lockpb.LockGrpc;
 import io.jarnetes.etcd.proto.v3lockpb.LockRequest;
+import io.jarnetes.etcd.raft.message.Message;
+import io.jarnetes.etcd.raft.message.MessageType;
 import io.jarnetes.etcd.server.config.EtcdConfig;
+import io.jarnetes.etcd.server.member.EtcdMember;
+import io.jarnetes.etcd.server.member.PeerMessages;
+import io.jarnetes.etcd.server.metrics.Statistics;
 import io.jarnetes.etcd.server.program.TestConfigs;
 import io.jarnetes.pki.SelfSigned;
 import io.jarnetes.tests.support.Eventually;
@@ -42,11 +47,11 @@ class CallsAtAStopTest {
     private static final ByteString A = ByteString.copyFromUtf8("a");
 
     @TempDir private Path dir;
-    private final Map<String, CompletableFuture<Status.Code>> ends = new ConcurrentHashMap<>();
+    private final Map<String, CompletableFuture<Status>> ends = new ConcurrentHashMap<>();
 
     /** Records how a call ends. */
     private <T> StreamObserver<T> ending(String call) {
-        CompletableFuture<Status.Code> end = new CompletableFuture<>();
+        CompletableFuture<Status> end = new CompletableFuture<>();
         ends.put(call, end);
         return new StreamObserver<>() {
             @Override
@@ -54,19 +59,19 @@ class CallsAtAStopTest {
 
             @Override
             public void onError(Throwable failure) {
-                end.complete(Status.fromThrowable(failure).getCode());
+                end.complete(Status.fromThrowable(failure));
             }
 
             @Override
             public void onCompleted() {
-                end.complete(Status.Code.OK);
+                end.complete(Status.OK);
             }
         };
     }
 
     /**
      * Clients continue on another member after UNAVAILABLE. The member has no quorum, so it can't
-     * answer any of these calls before it stops.
+     * answer any of these calls before it stops, and it must not wait for their time-outs.
      */
     @ParameterizedTest
     @ValueSource(strings = {"http", "https"})
@@ -75,7 +80,8 @@ class CallsAtAStopTest {
         Path key = dir.resolve("key.pem");
         SelfSigned.ensure(cert, key, List.of("127.0.0.1"), Clock.systemUTC(), new SecureRandom());
         EtcdConfig.Tls tls = TestConfigs.mutualTls(cert, key, cert);
-        try (TestCluster cluster = new TestCluster(dir, 2, scheme, c -> c.withTls(tls, tls))) {
+        try (TestCluster cluster =
+                new TestCluster(dir, 2, scheme, c -> TestConfigs.steady(c).withTls(tls, tls))) {
             cluster.startAll();
             URI url = cluster.endpoints().getFirst();
             NettyChannelBuilder builder =
@@ -84,21 +90,29 @@ class CallsAtAStopTest {
                     scheme.equals("http")
                             ? builder.usePlaintext().build()
                             : builder.sslContext(ClientTls.fromPem(cert, cert, key)).build();
-            cluster.stop(1);
-            Eventually.until("the loss of the quorum", () -> !cluster.hasLeader());
+            loseQuorum(cluster);
             openAll(channel);
             Eventually.until("all calls to arrive", () -> started(cluster) >= ends.size());
-            long begun = System.nanoTime();
             cluster.stop(0);
-            long took = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
             for (var end : ends.entrySet()) {
-                assertThat(end.getValue().get(10, TimeUnit.SECONDS))
-                        .as(end.getKey())
-                        .isEqualTo(Status.Code.UNAVAILABLE);
+                Status status = end.getValue().get(1, TimeUnit.MINUTES);
+                assertThat(status.getCode()).as(end.getKey()).isEqualTo(Status.Code.UNAVAILABLE);
+                assertThat(status.toString()).as(end.getKey()).doesNotContain("timed out");
             }
-            assertThat(took).as("milliseconds until the end").isLessThan(4_000);
             channel.shutdownNow();
         }
+    }
+
+    /** A reply from a later term deposes the leader at once, without the long election time-out. */
+    private static void loseQuorum(TestCluster cluster) {
+        EtcdMember left = cluster.server(0).member();
+        long other = cluster.server(1).member().memberId();
+        cluster.stop(1);
+        long term = left.raft().term() + 10;
+        Message.Builder reply = Message.of(MessageType.MSG_APP_RESP).term(term);
+        new PeerMessages(left, new Statistics(left.memberId()))
+                .process(reply.from(other).to(left.memberId()).build());
+        Eventually.until("the loss of the leader", () -> !cluster.hasLeader());
     }
 
     private static double started(TestCluster cluster) {

@@ -62,7 +62,7 @@ class CertificatesTest {
         TestPki.identity(next, file("next.pem"), file("next-key.pem"), "127.0.0.1");
         TestPki.bundle(file("ca.pem"), old);
         try (TestCluster cluster =
-                new TestCluster(dir, 3, "https", c -> c.withTls(tls(), tls())).startAll()) {
+                new TestCluster(dir, 3, "https", c -> TestConfigs.steady(c).withTls(tls(), tls())).startAll()) {
             Path both = file("both.pem");
             TestPki.bundle(both, old, next);
             await(client(cluster, both, "old").kv().put(A, A));

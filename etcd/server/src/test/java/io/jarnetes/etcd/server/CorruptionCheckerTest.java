@@ -30,7 +30,7 @@ class CorruptionCheckerTest {
 
     private TestCluster cluster(Duration corrupt, Feature... features) throws Exception {
         return new TestCluster(
-                dir, 3, "http", config -> config.withOptions(options(corrupt, features)));
+                dir, 3, "http", c -> TestConfigs.steady(c).withOptions(options(corrupt, features)));
     }
 
     static MemberOptions options(Duration corrupt, Feature... features) {

@@ -32,7 +32,7 @@ class DowngradeTest {
 
     @Test
     void leadershipMovesToTheRequestedMember() throws Exception {
-        try (TestCluster cluster = TestCluster.plain(dir, 3).startAll()) {
+        try (TestCluster cluster = TestCluster.steady(dir, 3).startAll()) {
             int leader = cluster.leader();
             int next = (leader + 1) % 3;
             long target = cluster.server(next).member().memberId();
@@ -51,7 +51,7 @@ class DowngradeTest {
 
     @Test
     void aDowngradeLastsUntilTheLastMemberIsReplaced() throws Exception {
-        try (TestCluster cluster = TestCluster.plain(dir, 3).startAll()) {
+        try (TestCluster cluster = TestCluster.steady(dir, 3).startAll()) {
             awaitVersion(cluster, "3.6.0");
             URI endpoint = cluster.endpoints().getFirst();
             downgrade(endpoint, DowngradeAction.ENABLE, "3.5");

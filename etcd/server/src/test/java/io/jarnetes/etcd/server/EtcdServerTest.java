@@ -79,7 +79,7 @@ class EtcdServerTest {
     /** The log still has the refused change, and a restart replays it. */
     @Test
     void aRefusedMemberIsNotAddedByARestart() throws Exception {
-        try (TestCluster cluster = TestCluster.plain(dir, 2).startAll()) {
+        try (TestCluster cluster = TestCluster.steady(dir, 2).startAll()) {
             String taken = cluster.config(1).urls().advertisePeer().getFirst().toString();
             Member twin = Member.create("", List.of(taken), "", OptionalLong.of(1), false);
             CompletableFuture<Void> refused =
@@ -152,7 +152,7 @@ class EtcdServerTest {
 
     @Test
     void threeMembersContinueWithoutTheirLeader() throws Exception {
-        try (TestCluster cluster = TestCluster.plain(dir, 3).startAll()) {
+        try (TestCluster cluster = TestCluster.steady(dir, 3).startAll()) {
             EtcdClient client = cluster.client();
             await(client.kv().put(A, A));
             assertThat(await(admin(client).members()))
@@ -204,7 +204,7 @@ class EtcdServerTest {
         // The file has the certificate and its authority, so it can be used for both options.
         EtcdConfig.Tls tls = TestConfigs.mutualTls(cert, key, cert);
         try (TestCluster cluster =
-                new TestCluster(dir, 3, "https", config -> config.withTls(tls, tls)).startAll()) {
+                new TestCluster(dir, 3, "https", c -> TestConfigs.steady(c).withTls(tls, tls)).startAll()) {
             SslContext context = ClientTls.fromPem(cert, cert, key);
             await(cluster.client(context).kv().put(A, A));
             EtcdClient stranger = cluster.client(ClientTls.fromPem(cert, null, null));

@@ -4,13 +4,11 @@ import static io.jarnetes.etcd.client.EtcdClient.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.etcd.raft.message.Ids;
-import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.member.EtcdMember;
 import io.jarnetes.etcd.server.net.PeerHttpClient;
 import io.jarnetes.etcd.server.tasks.RenewalBatches;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -22,8 +20,7 @@ class ForwardedRenewalTest {
 
     @Test
     void onlyAVoterOfTheSameTermStandsInForTheQuorumCheck(@TempDir Path dir) throws Exception {
-        try (TestCluster cluster =
-                new TestCluster(dir, 2, "http", ForwardedRenewalTest::patient).startAll()) {
+        try (TestCluster cluster = TestCluster.steady(dir, 2).startAll()) {
             await(cluster.client().lease().grant(3600, LEASE));
             int leader = cluster.leader();
             EtcdMember member = cluster.server(leader).member();
@@ -44,33 +41,6 @@ class ForwardedRenewalTest {
             assertThat(stale.get().status()).isEqualTo(200);
             assertThat(stranger.get().status()).isEqualTo(200);
         }
-    }
-
-    /** The leader has to stay in office while it is alone. */
-    private static EtcdConfig patient(EtcdConfig c) {
-        EtcdConfig.Timing usual = c.timing();
-        var timing =
-                new EtcdConfig.Timing(
-                        usual.heartbeat(),
-                        Duration.ofSeconds(12),
-                        true,
-                        usual.watchProgressNotify(),
-                        usual.warningApply());
-        return new EtcdConfig(
-                c.name(),
-                c.dataDir(),
-                c.walDir(),
-                c.urls(),
-                c.cluster(),
-                timing,
-                c.storage(),
-                c.limits(),
-                c.clientTls(),
-                c.peerTls(),
-                c.auth(),
-                c.compatibility(),
-                c.metricsExtensive(),
-                c.options());
     }
 
     private static CompletableFuture<PeerHttpClient.Response> renew(

@@ -59,7 +59,7 @@ class LeaseTimeTest {
     /** The others may have a new leader, at which the lease has been renewed. */
     @Test
     void aLeaderWithoutAQuorumProposesNoRevocation() throws Exception {
-        try (TestCluster cluster = TestCluster.plain(dir, 2).startAll()) {
+        try (TestCluster cluster = TestCluster.steady(dir, 2).startAll()) {
             await(cluster.client().lease().grant(TTL_SECONDS, 7));
             int leader = cluster.leader();
             EtcdMember member = cluster.server(leader).member();

@@ -54,7 +54,7 @@ class MembershipTest {
     }
 
     private TestCluster lax(int members) throws Exception {
-        return new TestCluster(dir, members, "http", MembershipTest::lax).startAll();
+        return new TestCluster(dir, members, "http", c -> lax(TestConfigs.steady(c))).startAll();
     }
 
     private static long id(TestCluster cluster, int i) {
@@ -64,7 +64,7 @@ class MembershipTest {
     /** A wall clock that goes back must not make connected members count as unconnected. */
     @Test
     void aMemberIsAddedWhateverTheWallClockSays() throws Exception {
-        try (TestCluster cluster = TestCluster.plain(dir, 3).startAll()) {
+        try (TestCluster cluster = TestCluster.steady(dir, 3).startAll()) {
             EtcdMember member = cluster.server(0).member();
             Transport connected =
                     (Transport)
@@ -169,7 +169,7 @@ class MembershipTest {
      */
     @Test
     void aMemberThatLostItsDiskIsReplaced() throws Exception {
-        try (TestCluster cluster = TestCluster.plain(dir, 3).startAll()) {
+        try (TestCluster cluster = TestCluster.steady(dir, 3).startAll()) {
             int lost = (cluster.leader() + 1) % 3;
             EtcdClient client = cluster.clientOf((lost + 1) % 3, (lost + 2) % 3);
             put(client, A);
@@ -267,13 +267,14 @@ class MembershipTest {
     /** {@code --strict-reconfig-check}, with upstream's reasons. */
     @Test
     void changesThatEndangerTheQuorumAreRefused() throws Exception {
-        try (TestCluster cluster = TestCluster.plain(dir, 3).startAll()) {
+        try (TestCluster cluster = TestCluster.steady(dir, 3).startAll()) {
             List<String> nowhere = List.of("http://127.0.0.1:1");
             EtcdClient client = cluster.client();
-            long leader = id(cluster, cluster.leader());
-            int down = (cluster.leader() + 1) % 3;
-            int left = 3 - cluster.leader() - down;
-            EtcdClient asked = cluster.clientOf(cluster.leader());
+            int leading = cluster.leader();
+            long leader = id(cluster, leading);
+            int down = (leading + 1) % 3;
+            int left = (leading + 2) % 3;
+            EtcdClient asked = cluster.clientOf(leading);
             cluster.stop(down);
             assertThatThrownBy(() -> await(admin(asked).add(nowhere, false)))
                     .hasMessage("etcdserver: unhealthy cluster");
@@ -384,7 +385,7 @@ class MembershipTest {
                                         TestCluster.url("http", ports.get(0)),
                                         peer)
                                 .withExistingCluster(initial, "test"));
-        int index = cluster.add(config);
+        int index = cluster.add(TestConfigs.steady(config));
         cluster.start(index);
         return index;
     }
@@ -407,7 +408,7 @@ class MembershipTest {
      */
     @Test
     void withoutAQuorumOnlySerializableReadsAreAnswered() throws Exception {
-        try (TestCluster cluster = lax(2)) {
+        try (TestCluster cluster = TestCluster.plain(dir, 2).startAll()) {
             int left = cluster.leader();
             EtcdClient client = cluster.clientOf(left);
             put(client, A);

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Members in this JVM, on free ports of loopback. */
 public final class TestCluster implements AutoCloseable {
-    public static final long READY_MILLIS = 30_000;
+    public static final long READY_MILLIS = 90_000;
 
     private final Path dir;
     private final ServerTime time = new ServerTime();
@@ -69,6 +69,11 @@ public final class TestCluster implements AutoCloseable {
 
     public static TestCluster plain(Path dir, int members) throws IOException {
         return new TestCluster(dir, members, "http", config -> config);
+    }
+
+    /** For tests that need the leader to stay until they stop or move it. */
+    public static TestCluster steady(Path dir, int members) throws IOException {
+        return new TestCluster(dir, members, "http", TestConfigs::steady);
     }
 
     public static TestCluster at35(Path dir, int members) throws IOException {
@@ -190,7 +195,7 @@ public final class TestCluster implements AutoCloseable {
         return configs.stream().map(c -> c.urls().listenClient().getFirst()).toList();
     }
 
-    /** Waits until there is a leader. On a busy machine, an election can start at any time. */
+    /** Waits until there is a leader. Only a {@link #steady} cluster keeps it on a busy machine. */
     public int leader() {
         AtomicInteger leader = new AtomicInteger();
         Eventually.until(

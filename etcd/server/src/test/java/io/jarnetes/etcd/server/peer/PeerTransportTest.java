@@ -37,7 +37,7 @@ final class PeerTransportTest {
     @ValueSource(booleans = {false, true})
     void threeMembersElectReplicateAndHandOver(boolean tls) throws Exception {
         try (TestCluster cluster = new TestCluster(3, tls)) {
-            TestMember leader = cluster.awaitLeader();
+            TestMember leader = cluster.electLeader();
             TestMember other =
                     cluster.members().stream().filter(m -> m != leader).findFirst().orElseThrow();
             for (int i = 0; i < 200; i++) {
@@ -67,16 +67,21 @@ final class PeerTransportTest {
     @Test
     void aLostMemberIsNoticedAndTheOthersContinue() throws Exception {
         try (TestCluster cluster = new TestCluster(3, false)) {
-            TestMember leader = cluster.awaitLeader();
+            TestMember leader = cluster.electLeader();
+            // Only a member with the whole log can win the next election.
+            assertThat(leader.propose("v0".getBytes(UTF_8))).isTrue();
+            for (TestMember m : cluster.members()) {
+                Eventually.until("the first entry", () -> texts(m).equals("v0"));
+            }
             leader.close();
             cluster.members().remove(leader);
-            TestMember next = cluster.awaitLeader();
+            TestMember next = cluster.electLeader();
             Eventually.until(
                     "the lost member to be inactive",
                     () -> next.transport().activeFor(leader.self().id()) == null);
             Eventually.until("a leader for v1", () -> next.propose("v1".getBytes(UTF_8)));
             for (TestMember m : cluster.members()) {
-                Eventually.until("the entry", () -> texts(m).equals("v1"));
+                Eventually.until("the entry", () -> texts(m).equals("v0 v1"));
             }
         }
     }
@@ -84,7 +89,7 @@ final class PeerTransportTest {
     @Test
     void messagesBeyondTheBufferAreDroppedAndLogged() throws Exception {
         try (TestCluster cluster = new TestCluster(2, false)) {
-            TestMember leader = cluster.awaitLeader();
+            TestMember leader = cluster.electLeader();
             TestMember other =
                     cluster.members().stream().filter(m -> m != leader).findFirst().orElseThrow();
             other.overload();

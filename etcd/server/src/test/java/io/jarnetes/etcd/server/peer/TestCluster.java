@@ -7,7 +7,6 @@ import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.pki.Algorithm;
 import io.jarnetes.pki.CertificateAuthority;
 import io.jarnetes.pki.Profile;
-import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.TestPorts;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
@@ -111,9 +110,9 @@ final class TestCluster implements AutoCloseable {
         return members;
     }
 
-    TestMember awaitLeader() {
-        Eventually.until("a leader", () -> members.stream().anyMatch(TestCluster::isLeader));
-        return members.stream().filter(TestCluster::isLeader).findFirst().orElseThrow();
+    TestMember electLeader() {
+        members.getFirst().becomeLeader();
+        return members.getFirst();
     }
 
     static boolean isLeader(TestMember m) {

@@ -18,6 +18,7 @@ import io.jarnetes.etcd.server.tls.ClientHosts;
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.etcd.storage.membership.MemberIds;
 import io.jarnetes.etcd.storage.membership.MemberJson;
+import io.jarnetes.tests.support.Eventually;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -57,6 +58,7 @@ final class TestMember implements PeerRaft, AutoCloseable {
     private final Queue<Entry> applied = new ConcurrentLinkedQueue<>();
     private final Queue<ReadState> reads = new ConcurrentLinkedQueue<>();
     private final RawNode node;
+    private volatile boolean mayCampaign;
     private final PeerTransport transport;
     private final PeerServer server;
     private final Member self;
@@ -76,7 +78,11 @@ final class TestMember implements PeerRaft, AutoCloseable {
             @Nullable ClientHosts hosts)
             throws IOException {
         this.self = self;
-        node = new RawNode(Config.builder(self.id(), storage, new Random(self.id())).build());
+        node =
+                new RawNode(
+                        Config.builder(self.id(), storage, new Random(self.id()))
+                                .checkQuorum(false)
+                                .build());
         node.bootstrap(
                 members.stream()
                         .sorted(Comparator.comparing(Member::id, Long::compareUnsigned))
@@ -109,7 +115,9 @@ final class TestMember implements PeerRaft, AutoCloseable {
         // At a fixed rate, the ticks missed in a stall would come at once and start an election.
         raftThread.scheduleWithFixedDelay(
                 () -> {
-                    node.tick();
+                    if (mayCampaign || node.softState().lead() == self.id()) {
+                        node.tick();
+                    }
                     drive();
                 },
                 TICK_MILLIS,
@@ -131,6 +139,13 @@ final class TestMember implements PeerRaft, AutoCloseable {
 
     RawNode node() {
         return node;
+    }
+
+    /** Only this starts an election, so a leader stays however slow the machine is. */
+    void becomeLeader() {
+        mayCampaign = true;
+        Eventually.until("a leader", () -> TestCluster.isLeader(this));
+        mayCampaign = false;
     }
 
     PeerTransport transport() {

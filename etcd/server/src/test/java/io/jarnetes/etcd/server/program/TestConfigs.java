@@ -6,6 +6,7 @@ import io.jarnetes.etcd.server.config.MemberOptions;
 import io.jarnetes.text.flags.FlagException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /** Configurations for tests. They are made from flags, so they have the program's defaults. */
@@ -22,6 +23,36 @@ public final class TestConfigs {
                 "--listen-peer-urls=" + peer,
                 "--initial-advertise-peer-urls=" + peer,
                 "--initial-cluster=" + name + "=" + peer);
+    }
+
+    /**
+     * Lengthens the election time-out to 120 ticks, so that a stalled thread or disk doesn't depose
+     * the leader. The first election and a hand-over don't wait for that time-out.
+     */
+    public static EtcdConfig steady(EtcdConfig c) {
+        EtcdConfig.Timing usual = c.timing();
+        var timing =
+                new EtcdConfig.Timing(
+                        usual.heartbeat(),
+                        Duration.ofSeconds(12),
+                        true,
+                        usual.watchProgressNotify(),
+                        usual.warningApply());
+        return new EtcdConfig(
+                c.name(),
+                c.dataDir(),
+                c.walDir(),
+                c.urls(),
+                c.cluster(),
+                timing,
+                c.storage(),
+                c.limits(),
+                c.clientTls(),
+                c.peerTls(),
+                c.auth(),
+                c.compatibility(),
+                c.metricsExtensive(),
+                c.options());
     }
 
     public static MemberOptions defaultOptions() {
