@@ -11,6 +11,10 @@
   </parent>
   <artifactId>launcher</artifactId>
 
+  <properties>
+    <test.forks>${long.forks}</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.jarnetes</groupId>

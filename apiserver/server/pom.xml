@@ -11,6 +11,10 @@
   </parent>
   <artifactId>apiserver-server</artifactId>
 
+  <properties>
+    <test.forks>${long.forks}</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.google.dagger</groupId>

@@ -32,7 +32,13 @@
     </dependency>
   </dependencies>
 
-  <properties>
-    <test.tiers>4</test.tiers>
-  </properties>
+  <profiles>
+    <profile>
+      <id>integration</id>
+      <properties>
+        <!-- The first tier's few runs end before the optimising compiler pays. -->
+        <test.tiers>4</test.tiers>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -24,7 +24,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,25 +38,21 @@ class HandshakeTest {
 
     private static final int LIMIT_MILLIS = 10_000;
 
-    @TempDir Path dir;
-    private PkiDirectory pki;
+    @TempDir static Path dir;
+    private static PkiDirectory pki;
 
-    private void init(String algorithm) {
+    @BeforeAll
+    static void create() {
         PkiOptions usual = PkiOptions.workshop();
         pki = new PkiDirectory(dir, Clock.systemUTC(), new SecureRandom());
         pki.init(
                 new PkiOptions(
-                        Algorithm.named(algorithm),
+                        Algorithm.ECDSA_P256,
                         Duration.ofDays(2),
                         List.of("k8s.example", "192.0.2.7"),
                         usual.nodes(),
                         usual.adminServer(),
                         usual.componentServer()));
-    }
-
-    @BeforeEach
-    void made() {
-        init("ecdsa-p256");
     }
 
     private SSLContext context(String name, String authority) throws Exception {

@@ -20,7 +20,8 @@ public final class Fixtures {
                 Backend.open(
                         Disk.real(),
                         db,
-                        Options.DEFAULTS.withNoSync(true),
+                        // Every restore would copy and hash the usual reserve of 16 MiB.
+                        Options.DEFAULTS.withNoSync(true).withSizes(4096, 64 << 10, 1 << 20),
                         BackendOptions.defaults())) {
             Mvcc store = Mvcc.open(backend, Lessor.open(backend, 1, System::nanoTime));
             try (WriteTxn txn = store.write()) {
