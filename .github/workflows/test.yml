@@ -33,7 +33,8 @@ jobs:
         with:
           distribution: temurin
           java-version: ${{ matrix.java }}
-      - run: mvn --batch-mode --fail-at-end verify
+      # The slow tests need nothing more, and this is their only run on macOS and Windows.
+      - run: mvn --batch-mode --fail-at-end verify "-Dgroups=none() | random | slow"
       - uses: actions/upload-artifact@v7
         if: failure()
         with:

@@ -16,6 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -209,6 +210,7 @@ class AccessTest {
     }
 
     @Test
+    @Tag("slow")
     void aTabThatDoesNotReadIsNotFed() throws IOException {
         try (Socket stalled = begin("GET /api/events", "", HOST, bearer())) {
             assertThat(status(stalled)).isEqualTo(200);

@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -134,6 +135,7 @@ class RegistryTest {
     }
 
     @Test
+    @Tag("slow")
     void aSalvagedValueOfAnotherHistoryHasItsOwnRow(@TempDir Path folder) throws Exception {
         long first = etcd.put("forked", "1");
         etcd.save(folder.resolve("early"));
@@ -300,6 +302,7 @@ class RegistryTest {
     }
 
     @Test
+    @Tag("slow")
     void aHundredThousandKeysAreCountedPagedAndFolded() throws IOException {
         etcd.put("early", "1");
         long start = tab.seen(etcd.put("early", "2"));

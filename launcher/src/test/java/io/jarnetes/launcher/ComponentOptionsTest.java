@@ -11,6 +11,7 @@ import io.jarnetes.launcher.text.UserException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -56,6 +57,7 @@ class ComponentOptionsTest {
     }
 
     @Test
+    @Tag("slow")
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the log doubles a path's backslashes")
     void aWrongFlagOrAMissingFileStopsTheStartAndNothingIsLost() {
         String uid = startApiAlone();

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -58,6 +59,7 @@ class UnseenLockTest {
     }
 
     @Test
+    @Tag("slow")
     void aClusterInAContainerIsFoundByItsPorts() throws Exception {
         UpOptions options =
                 UpOptions.ephemeral(dir)

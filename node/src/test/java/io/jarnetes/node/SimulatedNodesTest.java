@@ -25,6 +25,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -306,6 +307,7 @@ class SimulatedNodesTest {
      * addresses.
      */
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(longs = {1, 2, 3})
     void allPodsRunAndNoTwoShareAnAddress(long seed) {
         SplittableRandom random = new SplittableRandom(seed);

@@ -16,6 +16,9 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,8 +42,24 @@ class PkiDirectoryTest {
     private static final List<String> ETCD_LEAVES =
             List.of("etcd/server", "etcd/peer", "etcd/healthcheck-client", "apiserver-etcd-client");
 
+    @TempDir static Path initialized;
     @TempDir Path dir;
     private final PkiOptions options = PkiOptions.workshop();
+
+    /** Once for all tests, because the administrator's RSA key takes long to find. */
+    @BeforeAll
+    static void initialize() {
+        new PkiDirectory(initialized, Clock.systemUTC(), new SecureRandom())
+                .init(PkiOptions.workshop());
+    }
+
+    private void copyInitialized() throws IOException {
+        try (Stream<Path> files = Files.walk(initialized)) {
+            for (Path file : files.skip(1).toList()) {
+                Files.copy(file, dir.resolve(initialized.relativize(file)));
+            }
+        }
+    }
 
     private PkiDirectory pki() {
         return new PkiDirectory(dir, Clock.systemUTC(), new SecureRandom());
@@ -56,7 +75,7 @@ class PkiDirectoryTest {
 
     @Test
     void allCertificatesOfTheWorkshopAreValid() throws Exception {
-        pki().init(options);
+        copyInitialized();
         for (String leaf : LEAVES) {
             assertThat(openssl("verify -x509_strict -CAfile ca.crt " + leaf + ".crt"))
                     .contains(leaf + ".crt: OK");
@@ -79,6 +98,7 @@ class PkiDirectoryTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @EnumSource(
             value = Algorithm.class,
             names = {"ECDSA_P256", "RSA_2048"})
@@ -104,7 +124,7 @@ class PkiDirectoryTest {
 
     @Test
     void subjectsUsagesAndNamesMatchKubernetesTheHardWay() throws Exception {
-        pki().init(options);
+        copyInitialized();
         assertThat(openssl("x509 -in admin.crt -noout -subject -nameopt RFC2253"))
                 .contains("O=system:masters,CN=admin");
         assertThat(openssl("x509 -in node-0.crt -noout -subject -nameopt RFC2253"))
@@ -147,7 +167,7 @@ class PkiDirectoryTest {
 
     @Test
     void aSecondInitChangesNothing() throws Exception {
-        pki().init(options);
+        copyInitialized();
         Map<String, String> before = contents();
         pki().init(options);
         assertThat(contents()).isEqualTo(before);
@@ -155,7 +175,7 @@ class PkiDirectoryTest {
 
     @Test
     void missingFilesAreCreatedAgain() throws Exception {
-        pki().init(options);
+        copyInitialized();
         Map<String, String> before = contents();
         Files.delete(dir.resolve("admin.crt"));
         Files.delete(dir.resolve("admin.key"));
@@ -167,7 +187,7 @@ class PkiDirectoryTest {
 
     @Test
     void aCertificateWithoutItsKeyIsAnError() throws Exception {
-        pki().init(options);
+        copyInitialized();
         Files.delete(dir.resolve("admin.key"));
         assertThatThrownBy(() -> pki().init(options))
                 .isInstanceOf(PkiException.class)
@@ -229,7 +249,7 @@ class PkiDirectoryTest {
 
     @Test
     void theContextIsJarnetesAndKeepsAnOlderName() throws Exception {
-        pki().init(options);
+        copyInitialized();
         Path kubeconfig = dir.resolve("admin.kubeconfig");
         String made = Files.readString(kubeconfig);
         assertThat(made).contains("\n  name: jarnetes\ncurrent-context: jarnetes\n");
@@ -243,7 +263,7 @@ class PkiDirectoryTest {
 
     @Test
     void aContextWithoutANamespaceGetsDefaultAndNothingElseChanges() throws Exception {
-        pki().init(options);
+        copyInitialized();
         Path kubeconfig = dir.resolve("admin.kubeconfig");
         String edited = Files.readString(kubeconfig) + "- name: jane\n  user:\n    token: abc\n";
         assertThat(edited).contains("\n    namespace: default\n");
@@ -254,7 +274,7 @@ class PkiDirectoryTest {
 
     @Test
     void aChosenNamespaceIsKept() throws Exception {
-        pki().init(options);
+        copyInitialized();
         Path kubeconfig = dir.resolve("admin.kubeconfig");
         String made = Files.readString(kubeconfig);
         Files.writeString(kubeconfig, made.replace("namespace: default", "namespace: shop"));
@@ -266,6 +286,7 @@ class PkiDirectoryTest {
     }
 
     @Test
+    @Tag("slow")
     void rsaKeysAreCreatedOnRequest() throws Exception {
         PkiOptions rsa =
                 new PkiOptions(

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -22,6 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
  * seen late. There are never fewer available pods than required, except for those that fail by
  * themselves, and never more pods than the surge allows; in the end only the new template is left.
  */
+@Tag("slow")
 class RolloutPropertyTest {
 
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");

@@ -18,6 +18,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +55,7 @@ class PkiCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void initTakesNamesDaysAndAlgorithm() throws Exception {
         String[] words = {
             "init",
@@ -104,6 +106,7 @@ class PkiCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void renewKeepsKeysAndAuthorityUnlessNewOnesAreRequested() throws Exception {
         pki("init", "--out", dir.toString(), "--days", "1", "--nodes", "node-0,node-7");
         Map<String, String> before = contents();

@@ -11,6 +11,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -121,6 +122,7 @@ class CronScheduleTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @CsvSource({"UTC", "America/New_York", "Europe/Berlin", "Australia/Lord_Howe"})
     void nextTimeEqualsAScanOfAllMinutes(ZoneId zone) {
         for (long seed = 0; seed < 60; seed++) {

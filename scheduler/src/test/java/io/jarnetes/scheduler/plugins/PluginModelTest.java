@@ -12,12 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Compares every filter and score with a second, simple implementation, on clusters generated from
  * seeds.
  */
+@Tag("slow")
 class PluginModelTest {
 
     private static final int CLUSTERS = 1500;

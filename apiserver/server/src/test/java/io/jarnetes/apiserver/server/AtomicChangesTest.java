@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * certificate is replaced, each request gets the old answer or the new one. {@code
  * ReplacedFilesTest} has the other files.
  */
-@Tag("random")
+@Tag("slow")
 class AtomicChangesTest {
 
     private static final String ADMISSION = "/apis/admissionregistration.k8s.io/v1/";
@@ -95,7 +95,7 @@ class AtomicChangesTest {
 
     @TestFactory
     Stream<DynamicTest> requestsGetTheOldAnswerOrTheNew() {
-        return Seeds.of(
+        return Seeds.slow(
                 10,
                 seed ->
                         assertDoesNotThrow(() -> {

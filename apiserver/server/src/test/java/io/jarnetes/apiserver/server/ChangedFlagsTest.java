@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Restarts with flags that differ from those under which the objects were stored. */
 @Timeout(120)
+@Tag("slow")
 class ChangedFlagsTest {
 
     private static final String CIDR = "/apis/networking.k8s.io/v1/servicecidrs/kubernetes";

@@ -22,6 +22,7 @@ import javax.management.JMException;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -280,6 +281,7 @@ class KubeletCallsTest {
     }
 
     @Test
+    @Tag("slow")
     void slowReadersHoldUpTheWriter() throws Exception {
         try (Socket client = lab.get("p/exec", SPDY);
                 Call call = begin(client, SWITCH)) {
@@ -319,6 +321,7 @@ class KubeletCallsTest {
     }
 
     @Test
+    @Tag("slow")
     void aThousandStreamsLeaveNothingBehind() throws Exception {
         long before = liveObjects();
         for (int i = 0; i < 1000; i++) {

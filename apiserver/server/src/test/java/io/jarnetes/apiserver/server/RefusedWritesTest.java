@@ -45,7 +45,7 @@ import tools.jackson.databind.json.JsonMapper;
  * storage then refuses, and a budget for an eviction whose precondition fails. Their controllers
  * correct both.
  */
-@Tag("random")
+@Tag("slow")
 class RefusedWritesTest {
 
     private static final String NAMESPACE = "/api/v1/namespaces/t";
@@ -121,7 +121,7 @@ class RefusedWritesTest {
 
     @TestFactory
     Stream<DynamicTest> aRefusedWriteLeavesNothingBehind() {
-        return Seeds.of(
+        return Seeds.slow(
                 10,
                 seed -> {
                     Random random = new Random(new Random(seed).nextLong());

@@ -7,6 +7,7 @@ import java.io.BufferedReader;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ class RequestTimeoutTest {
     }
 
     @Test
+    @Tag("slow")
     void requestsTimeOutWhileEtcdDoesNotRespond() throws Exception {
         try (ServedApi api =
                         new ServedApi(

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -114,6 +115,7 @@ class ServedMetricsTest {
     }
 
     @Test
+    @Tag("slow")
     void theTimeInWebhooksDoesNotCountForTheObjective() throws Exception {
         String hooks = "/apis/admissionregistration.k8s.io/v1/";
         try (HookServer hook = new HookServer()) {

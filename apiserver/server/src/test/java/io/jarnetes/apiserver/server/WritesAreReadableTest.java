@@ -45,7 +45,7 @@ import tools.jackson.databind.node.ObjectNode;
  * built-in resource, or a CRD and a custom resource. The seeds of a round share a server for each
  * storage format, and a round has every built-in resource.
  */
-@Tag("random")
+@Tag("slow")
 class WritesAreReadableTest {
     private static final Schema SCHEMA = Schema.builtIn();
     private static final List<ResourceDefinition> VERSIONS =
@@ -84,7 +84,7 @@ class WritesAreReadableTest {
 
     @TestFactory
     Stream<DynamicTest> rounds() {
-        return Seeds.block("writes", ROUND, 1000)
+        return Seeds.slowBlocks("writes", ROUND, 1000)
                 .boxed()
                 .gather(Gatherers.windowFixed(ROUND))
                 .map(seeds ->

@@ -35,6 +35,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Unary calls and their failures, against grpc-java's server and plain sockets. */
@@ -220,6 +221,7 @@ class CallsTest {
     }
 
     @Test
+    @Tag("slow")
     void aSilentMemberIsPingedAndThenGivenUp() throws Exception {
         try (ServerSocket server = listen();
                 EtcdClient direct =

@@ -35,6 +35,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +55,7 @@ class CertificatesTest {
 
     /** All members change to another authority, file by file and without a restart. */
     @Test
+    @Tag("slow")
     void certificatesAndAuthoritiesAreReloaded() throws Exception {
         CertificateAuthority old = TestPki.authority("old");
         CertificateAuthority next = TestPki.authority("next");
@@ -62,7 +64,8 @@ class CertificatesTest {
         TestPki.identity(next, file("next.pem"), file("next-key.pem"), "127.0.0.1");
         TestPki.bundle(file("ca.pem"), old);
         try (TestCluster cluster =
-                new TestCluster(dir, 3, "https", c -> TestConfigs.steady(c).withTls(tls(), tls())).startAll()) {
+                new TestCluster(dir, 3, "https", c -> TestConfigs.steady(c).withTls(tls(), tls()))
+                        .startAll()) {
             Path both = file("both.pem");
             TestPki.bundle(both, old, next);
             await(client(cluster, both, "old").kv().put(A, A));

@@ -204,7 +204,8 @@ class EtcdServerTest {
         // The file has the certificate and its authority, so it can be used for both options.
         EtcdConfig.Tls tls = TestConfigs.mutualTls(cert, key, cert);
         try (TestCluster cluster =
-                new TestCluster(dir, 3, "https", c -> TestConfigs.steady(c).withTls(tls, tls)).startAll()) {
+                new TestCluster(dir, 3, "https", c -> TestConfigs.steady(c).withTls(tls, tls))
+                        .startAll()) {
             SslContext context = ClientTls.fromPem(cert, cert, key);
             await(cluster.client(context).kv().put(A, A));
             EtcdClient stranger = cluster.client(ClientTls.fromPem(cert, null, null));

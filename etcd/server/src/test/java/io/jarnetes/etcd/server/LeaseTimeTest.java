@@ -19,6 +19,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +59,7 @@ class LeaseTimeTest {
 
     /** The others may have a new leader, at which the lease has been renewed. */
     @Test
+    @Tag("slow")
     void aLeaderWithoutAQuorumProposesNoRevocation() throws Exception {
         try (TestCluster cluster = TestCluster.steady(dir, 2).startAll()) {
             await(cluster.client().lease().grant(TTL_SECONDS, 7));

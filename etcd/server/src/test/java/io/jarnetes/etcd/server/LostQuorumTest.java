@@ -23,10 +23,12 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The errors of a member that has no leader from before the request until its time-out. */
+@Tag("slow")
 class LostQuorumTest {
     private static final byte[] A = Keys.utf8("a");
 

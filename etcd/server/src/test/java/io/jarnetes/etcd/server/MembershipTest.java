@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -117,6 +118,7 @@ class MembershipTest {
 
     /** In a cluster of two, only the leader knows that its own removal is committed. */
     @Test
+    @Tag("slow")
     void theOtherMemberContinuesWhenTheLeaderOfTwoIsRemoved() throws Exception {
         try (TestCluster cluster = lax(2)) {
             int leader = cluster.leader();
@@ -168,6 +170,7 @@ class MembershipTest {
      * data. The strict checks are on.
      */
     @Test
+    @Tag("slow")
     void aMemberThatLostItsDiskIsReplaced() throws Exception {
         try (TestCluster cluster = TestCluster.steady(dir, 3).startAll()) {
             int lost = (cluster.leader() + 1) % 3;
@@ -266,6 +269,7 @@ class MembershipTest {
 
     /** {@code --strict-reconfig-check}, with upstream's reasons. */
     @Test
+    @Tag("slow")
     void changesThatEndangerTheQuorumAreRefused() throws Exception {
         try (TestCluster cluster = TestCluster.steady(dir, 3).startAll()) {
             List<String> nowhere = List.of("http://127.0.0.1:1");
@@ -407,6 +411,7 @@ class MembershipTest {
      * everything else with an explanation.
      */
     @Test
+    @Tag("slow")
     void withoutAQuorumOnlySerializableReadsAreAnswered() throws Exception {
         try (TestCluster cluster = TestCluster.plain(dir, 2).startAll()) {
             int left = cluster.leader();

@@ -38,6 +38,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -247,6 +248,7 @@ class StorageLimitsTest {
     }
 
     @Test
+    @Tag("slow")
     void oldFilesAreDeletedAfterSnapshots() throws Exception {
         try (TestCluster cluster = alone(s -> with(s, 20, 0))) {
             EtcdClient client = cluster.client();

@@ -14,6 +14,7 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -73,6 +74,7 @@ class CertificateKindsTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @CsvSource({
         "encipherment, RSA -pkeyopt rsa_keygen_bits:2048, 'keyEncipherment,dataEncipherment'",
         "p521, EC -pkeyopt ec_paramgen_curve:P-521, digitalSignature",

@@ -12,12 +12,12 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Salvage keeps its {@link SalvagePromises} on our own files. */
-@Tag("random")
+@Tag("slow")
 class SalvagePropertyTest {
     @TestFactory
     Stream<DynamicTest> whatIsCertainWasStoredAndWhatIsIntactIsFound(@TempDir Path dir) {
         // The two fixed seeds have a repeated request and a deletion with a wrong estimate.
-        return LongStream.concat(Seeds.block("salvage", 3, 300), LongStream.of(692, 812))
+        return LongStream.concat(Seeds.slowBlocks("salvage", 3, 300), LongStream.of(692, 812))
                 .distinct()
                 .mapToObj(seed ->
                         DynamicTest.dynamicTest(

@@ -24,8 +24,28 @@ public final class Seeds {
 
     /** A test for each seed of {@link #block}. */
     public static Stream<DynamicTest> of(String name, int count, int all, LongConsumer test) {
-        return block(name, count, all)
-                .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> test.accept(seed)));
+        return tests(block(name, count, all), test);
+    }
+
+    /** A test for each seed of {@link #slowBlocks}. */
+    public static Stream<DynamicTest> slow(int count, LongConsumer test) {
+        return tests(slowBlocks("models", count, BLOCKS * count), test);
+    }
+
+    /**
+     * The first block of seeds, and the sample's. For tests with the tag {@code slow}, whose first
+     * block the first tier doesn't run.
+     */
+    public static LongStream slowBlocks(String name, int count, int all) {
+        LongStream chosen = block(name, count, all);
+        return Long.getLong("seed") != null
+                ? chosen
+                : LongStream.concat(LongStream.rangeClosed(1, count), chosen).distinct();
+    }
+
+    private static Stream<DynamicTest> tests(LongStream seeds, LongConsumer test) {
+        return seeds.mapToObj(
+                seed -> DynamicTest.dynamicTest("seed " + seed, () -> test.accept(seed)));
     }
 
     /**

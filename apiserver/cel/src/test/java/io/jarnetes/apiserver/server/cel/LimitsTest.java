@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.jarnetes.apiserver.server.cel.types.DeclaredType;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Expressions that are cheap by upstream's costs, but would take hours or gigabytes. */
+@Tag("slow")
 class LimitsTest {
     private static final String LONG_LIST = "[[1]]" + ".map(a, a + a)".repeat(30) + "[0]";
     private static final String WIDE_TREE = "[dyn(1)]" + ".map(a, dyn([a, a]))".repeat(50);

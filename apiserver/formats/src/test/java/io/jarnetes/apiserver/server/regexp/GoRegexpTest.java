@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,6 +110,7 @@ class GoRegexpTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @CsvSource({
         "^{1000}, 100",
         "'a{0,1000}', 50",
@@ -123,6 +125,7 @@ class GoRegexpTest {
     }
 
     @Test
+    @Tag("slow")
     void theParserHasEnoughStack() {
         String common = ".".repeat(14_000);
         assertThat(GoRegexp.compile(common + "a|" + common + "b").occursIn("a")).isFalse();

@@ -6,6 +6,7 @@ import io.jarnetes.apiserver.server.authentication.UserInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -98,6 +99,7 @@ class PolicyRuleTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void aRuleAllowsTheSameAsItsBreakdown(long seed) {
         Random random = new Random(seed);

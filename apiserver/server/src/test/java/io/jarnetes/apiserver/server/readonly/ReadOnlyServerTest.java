@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -116,6 +117,7 @@ class ReadOnlyServerTest {
     }
 
     @Test
+    @Tag("slow")
     void aLongListIsPagedByItsSizeOrStreamed() throws Exception {
         List<String> all = IntStream.range(10, 60).mapToObj(i -> "map-" + i).toList();
         configMaps("x".repeat((int) FrozenStore.PAGE_BYTES / 40), all);

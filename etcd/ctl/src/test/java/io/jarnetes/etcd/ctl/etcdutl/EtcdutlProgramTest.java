@@ -35,6 +35,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -243,6 +244,7 @@ class EtcdutlProgramTest {
     }
 
     @Test
+    @Tag("slow")
     void damagedFilesGiveAResultOrAnError() throws IOException {
         long seed = System.nanoTime();
         Random random = new Random(seed);

@@ -25,6 +25,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Watches through the grpc-proxy. */
@@ -78,6 +79,7 @@ class ProxyWatchTest extends ProxiedMember {
     }
 
     @Test
+    @Tag("slow")
     void aWatcherThatStopsReadingIsDroppedAndTheOthersGoOn() throws Exception {
         URI proxy = proxy();
         var slow =

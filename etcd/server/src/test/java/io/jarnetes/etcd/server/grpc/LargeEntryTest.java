@@ -16,15 +16,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class LargeEntryTest {
     @Test
     void anEntryThatPeersCouldNotReceiveIsRefused(@TempDir Path dir) throws Exception {
         RunningProgram.Place place = RunningProgram.Place.free(dir);
         List<String> command =
-                JavaCommand.of(List.of("-Xmx128m"), EtcdMain.class.getName(), "etcd");
+                JavaCommand.fromClassPath(List.of("-Xmx128m"), EtcdMain.class.getName());
         command.addAll(place.flags("--max-request-bytes=20000000"));
         Path log = dir.resolve("log");
         ManagedChannel channel =

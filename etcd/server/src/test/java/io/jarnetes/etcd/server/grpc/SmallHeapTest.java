@@ -37,6 +37,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
  * its heap; while they are still connected, it must serve another client.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class SmallHeapTest {
     private static final int KEYS = 30;
     private static final String ALL = "key: 'k' range_end: 'l'";
@@ -61,10 +63,9 @@ class SmallHeapTest {
     void start(@TempDir Path dir) throws Exception {
         RunningProgram.Place place = RunningProgram.Place.free(dir);
         List<String> command =
-                JavaCommand.of(
+                JavaCommand.fromClassPath(
                         List.of("-Xmx256m", "-XX:+ExitOnOutOfMemoryError"),
-                        EtcdMain.class.getName(),
-                        "etcd");
+                        EtcdMain.class.getName());
         command.addAll(place.flags());
         log = dir.resolve("log");
         member =

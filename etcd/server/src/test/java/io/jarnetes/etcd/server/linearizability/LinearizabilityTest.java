@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Small histories written by hand, and random ones that are compared with an exhaustive search. */
@@ -224,6 +225,7 @@ final class LinearizabilityTest {
      * refused.
      */
     @Test
+    @Tag("slow")
     void longHistoriesOfARealStoreAreLinearizable() {
         for (int seed = 0; seed < 20; seed++) {
             Random random = new Random(seed);
@@ -235,6 +237,7 @@ final class LinearizabilityTest {
     }
 
     @Test
+    @Tag("slow")
     void tooManyPossibleOrdersAreAnError() {
         for (int i = 0; i < 24; i++) {
             unknown(0, new Action.Put("k", "v" + i));

@@ -6,10 +6,12 @@ import io.jarnetes.etcd.server.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Transfers of leadership to members that never answer. */
+@Tag("slow")
 final class LeadershipTest {
 
     @Test

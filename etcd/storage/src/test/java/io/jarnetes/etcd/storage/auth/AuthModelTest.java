@@ -25,7 +25,7 @@ import org.junit.jupiter.api.TestFactory;
  * of all possible ranges divide the keys into cells, and an operation on a range is allowed if it
  * is allowed in each of its cells.
  */
-@Tag("random")
+@Tag("slow")
 class AuthModelTest {
     private static final List<String> USERS = List.of("root", "u1", "u2", "u3");
     private static final List<String> ROLES = List.of("r1", "r2", "r3");
@@ -33,7 +33,7 @@ class AuthModelTest {
 
     @TestFactory
     Stream<DynamicTest> permissions() {
-        return Seeds.of(60, seed -> new Run(seed).run());
+        return Seeds.slow(60, seed -> new Run(seed).run());
     }
 
     private record Granted(Permission.Type type, byte[] key, byte[] end) {

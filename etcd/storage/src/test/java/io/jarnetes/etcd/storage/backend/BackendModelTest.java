@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Compares a backend with plain maps, while changes are waiting, being written or committed. After
  * a crash at any point, it must equal the maps at the time when the last written batch was frozen.
  */
-@Tag("random")
+@Tag("slow")
 final class BackendModelTest {
     private static final int STEPS = 400;
     private static final int KEY_BYTES = 17;
@@ -261,7 +261,7 @@ final class BackendModelTest {
 
     @TestFactory
     Stream<DynamicTest> readsSeePendingAndCommittedChanges() {
-        return Seeds.of(
+        return Seeds.slow(
                 30,
                 seed -> {
                     MemoryFile file = new MemoryFile();
@@ -277,7 +277,7 @@ final class BackendModelTest {
 
     @TestFactory
     Stream<DynamicTest> readsSeeAllChangesAcrossDefragmentations() {
-        return Seeds.of(
+        return Seeds.slow(
                 10,
                 seed -> {
                     Path db = directory.resolve("db" + seed);

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Damaged, truncated and foreign files: each must cause an error that names the file, and nothing
  * worse.
  */
-@Tag("random")
+@Tag("slow")
 class DbDamageTest {
     private static final Options SMALL =
             Options.DEFAULTS
@@ -98,7 +98,7 @@ class DbDamageTest {
 
     @TestFactory
     Stream<DynamicTest> flippedBits() {
-        return Seeds.of(
+        return Seeds.slow(
                 20,
                 seed -> {
                     Path path = written(seed);
@@ -120,7 +120,7 @@ class DbDamageTest {
 
     @TestFactory
     Stream<DynamicTest> truncatedFiles() {
-        return Seeds.of(
+        return Seeds.slow(
                 10,
                 seed -> {
                     Path path = written(seed);

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * synced entries after the file's consistent index are applied, and the store must equal one that
  * never failed.
  */
-@Tag("random")
+@Tag("slow")
 class MvccSimulationTest {
     private static final Path DIRECTORY = Path.of("/simulated");
     private static final Path FILE = DIRECTORY.resolve("db");
@@ -47,7 +47,7 @@ class MvccSimulationTest {
 
     @TestFactory
     Stream<DynamicTest> crashAfterCrash() {
-        return Seeds.of(30, seed -> new Machine(seed, Fault.NONE).run());
+        return Seeds.slow(30, seed -> new Machine(seed, Fault.NONE).run());
     }
 
     @ParameterizedTest

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever users do, our controllers and scheduler come to rest, and have missed nothing. */
-@Tag("random")
+@Tag("slow")
 class HistoriesTest {
 
     /** No timer is longer than the last two, and a timer may set another without writing. */
@@ -34,7 +34,7 @@ class HistoriesTest {
     Stream<DynamicTest> aSettledClusterStaysAsItIs(@TempDir Path dir)
             throws IOException, FlagException {
         OurCluster cluster = new OurCluster(dir);
-        return Seeds.of(
+        return Seeds.slow(
                         6,
                         seed -> {
                             History history = History.of(seed);

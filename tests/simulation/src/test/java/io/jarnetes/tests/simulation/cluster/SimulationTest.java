@@ -66,6 +66,7 @@ final class SimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void theSameSeedGivesTheSameRun() {
         for (long seed = 0; seed < 10; seed++) {
             assertThat(PlantedFault.NONE.runner().apply(seed))
@@ -75,6 +76,7 @@ final class SimulationTest {
 
     /** Parallel runs give the same results as sequential ones. */
     @Test
+    @Tag("slow")
     void noRunDependsOnAnother() {
         Seeds alone = Seeds.of(PlantedFault.NONE, 0, 20);
         Seeds together = Seeds.of(PlantedFault.NONE, 0, 20);
@@ -85,6 +87,7 @@ final class SimulationTest {
 
     /** Each run uses freshly loaded classes, and so can't depend on the state of earlier runs. */
     @Test
+    @Tag("slow")
     void noRunDependsOnWhatRanBefore() {
         PatchedClasses elsewhere = new PatchedClasses(null);
         for (long seed = 0; seed < 5; seed++) {

@@ -54,7 +54,6 @@ import org.junit.jupiter.api.io.TempDir;
  * It must not hang, must not allocate memory for sizes that a damaged file claims, and must leave
  * every file unchanged.
  */
-@Tag("random")
 class BadInputTest {
     private static final int CASES = 40;
     private static final Duration LONGEST = Duration.ofSeconds(20);
@@ -237,8 +236,9 @@ class BadInputTest {
     }
 
     @TestFactory
+    @Tag("slow")
     Stream<DynamicTest> damagedTruncatedAndForeignFiles() {
-        return Seeds.of(
+        return Seeds.slow(
                 12,
                 seed -> {
                     Random random = new Random(seed);

@@ -37,8 +37,8 @@ class MemberSimulationTest {
     }
 
     @TestFactory
-    @Tag("random")
+    @Tag("slow")
     Stream<DynamicTest> crashAfterCrash() {
-        return Seeds.of(20, seed -> Scenario.crashAfterCrash(seed, 12));
+        return Seeds.slow(20, seed -> Scenario.crashAfterCrash(seed, 12));
     }
 }

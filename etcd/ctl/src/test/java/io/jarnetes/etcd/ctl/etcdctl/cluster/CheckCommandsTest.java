@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +64,7 @@ class CheckCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void datascaleWritesItsPairsAndRemovesOnlyThose() {
         try (Server server = start();
                 Hand hand = server.hand()) {

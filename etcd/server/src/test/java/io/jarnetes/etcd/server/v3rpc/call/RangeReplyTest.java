@@ -35,6 +35,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -199,6 +200,7 @@ final class RangeReplyTest {
     }
 
     @Test
+    @Tag("slow")
     void aSlowResponseKeepsItsRevision() throws Exception {
         Random random = new Random(5);
         fill(random, 300, 20_000);
