@@ -67,7 +67,7 @@ final class RuntimeFinder {
             return named("the environment variable " + VARIABLE, Path.of(named));
         }
         return built().map(this::ofJar)
-                .or(() -> bundled.folder().flatMap(RuntimeFinder::packaged))
+                .or(() -> bundled.folder().flatMap(RuntimeFinder::packaged).map(this::runnable))
                 .or(() -> bundled.jar().map(this::ofJar))
                 .or(this::onPath)
                 .orElseThrow(() ->
@@ -80,6 +80,16 @@ final class RuntimeFinder {
                                 """
                                         .formatted(
                                                 VARIABLE, VARIABLE, JavaFinder.NEEDED, PROPERTY)));
+    }
+
+    /** The bundled Java doesn't run on every Linux, such as Alpine, where an installed one may. */
+    private ServerRuntime runnable(ServerRuntime bundle) {
+        try {
+            return bundle.javaRuns() ? bundle : ofJar(bundle.jar());
+        } catch (JarnetesException e) {
+            Warnings.print(bundle.java() + " doesn't run on this machine, and " + e.getMessage());
+            return bundle;
+        }
     }
 
     private ServerRuntime named(String setting, Path path) {

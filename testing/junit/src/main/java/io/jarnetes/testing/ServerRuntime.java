@@ -46,6 +46,22 @@ record ServerRuntime(Path java, Path jar) {
         return words;
     }
 
+    /** This takes only milliseconds, because the flag starts no JVM. */
+    boolean javaRuns() {
+        try {
+            return new ProcessBuilder(java.toString(), "-fullversion")
+                            .redirectErrorStream(true)
+                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                            .start()
+                            .onExit()
+                            .join()
+                            .exitValue()
+                    == 0;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     /** The lists of the jar's file of flags, which explains them. Older jars have none. */
     private Map<String, List<String>> readFlags() {
         String text;

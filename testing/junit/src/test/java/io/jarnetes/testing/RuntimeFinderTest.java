@@ -226,6 +226,19 @@ class RuntimeFinderTest {
     }
 
     @Test
+    void anInstalledJavaReplacesABundledOneThatDoesNotRun() throws IOException {
+        properties.setProperty("os.name", "Linux");
+        properties.setProperty("os.arch", "amd64");
+        properties.setProperty("user.home", root.toString());
+        Path java = java("opt/jdk", "25");
+        assertThat(
+                        new RuntimeFinder(properties, env, root, dependency("linux-x86_64"))
+                                .runtime()
+                                .java())
+                .isEqualTo(java);
+    }
+
+    @Test
     void otherPlatformsTakeOnlyTheJarOfTheDependency() throws IOException {
         properties.setProperty("os.name", "Windows 11");
         properties.setProperty("os.arch", "amd64");
