@@ -40,7 +40,8 @@ final class DefaultClient {
     private static final String NOWHERE =
             "it was created while no"
                     + " @JarnetesTest class had a cluster, or while parallel classes had different"
-                    + " ones. Create it later, or use the test's parameters; -D"
+                    + " ones. Create it later, put @JarnetesTest above other annotations,"
+                    + " or use the test's parameters; -D"
                     + PROPERTY
                     + "=false switches this off";
 

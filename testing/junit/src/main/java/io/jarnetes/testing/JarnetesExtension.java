@@ -1,6 +1,7 @@
 package io.jarnetes.testing;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Parameter;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -15,17 +16,20 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ExtensionContext.Store;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
-import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
-import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** The JUnit extension behind {@link JarnetesTest}. */
+/**
+ * The JUnit extension behind {@link JarnetesTest}. It implements only interfaces of JUnit 5.5,
+ * because JUnit may silently skip a class whose extension it can't load.
+ */
 final class JarnetesExtension
         implements ExecutionCondition,
                 BeforeAllCallback,
-                TestInstancePreConstructCallback,
+                InvocationInterceptor,
                 BeforeEachCallback,
                 ParameterResolver,
                 AfterTestExecutionCallback {
@@ -43,14 +47,8 @@ final class JarnetesExtension
         }
     }
 
-    private final StartingClass starting = new StartingClass();
-
-    /** JUnit calls this before it initialises the test class, or calls any other extension. */
-    JarnetesExtension() {
-        if (DefaultClient.isWanted()) {
-            DefaultClient.JVM.expect(starting);
-        }
-    }
+    /** JUnit creates us before it initialises the test class, or calls any other extension. */
+    private final StartingClass starting = StartingClass.forExtension();
 
     /**
      * This is the only call that precedes every extension's beforeAll, where Quarkus starts its
@@ -120,9 +118,13 @@ final class JarnetesExtension
 
     /** With one instance for all tests, the instance and its application precede beforeAll. */
     @Override
-    public void preConstructTestInstance(
-            TestInstanceFactoryContext factory, ExtensionContext context) {
+    public <T> T interceptTestClassConstructor(
+            Invocation<T> invocation,
+            ReflectiveInvocationContext<Constructor<T>> constructor,
+            ExtensionContext context)
+            throws Throwable {
         claim(context);
+        return invocation.proceed();
     }
 
     /** The class has a new cluster if the first one was kept after a failure. */
@@ -156,6 +158,10 @@ final class JarnetesExtension
 
     @Override
     public boolean supportsParameter(ParameterContext context, ExtensionContext extension) {
+        if (context.getDeclaringExecutable() instanceof Constructor) {
+            // Spring starts its application for such a parameter, before the constructor's call.
+            claim(extension);
+        }
         Parameter parameter = context.getParameter();
         Class<?> type = parameter.getType();
         if (context.isAnnotated(TestNamespace.class)) {

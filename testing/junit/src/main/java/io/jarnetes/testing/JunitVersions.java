@@ -6,11 +6,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.platform.commons.JUnitException;
 import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
+import org.junit.platform.launcher.TestExecutionListener;
 
 /**
  * Warns if JUnit's Jupiter and Platform are from different releases, as in a project that has only
  * the Platform. JUnit then usually fails before it calls any extension. Some mixes work, so none is
- * refused.
+ * refused. Also warns of a JUnit that is too old, which may run no test and report success.
  */
 final class JunitVersions {
 
@@ -29,7 +30,32 @@ final class JunitVersions {
         }
     }
 
+    /**
+     * Public only for the ServiceLoader. Old launchers know only this kind of listener, and may
+     * never call it.
+     */
+    public static final class AgeListener implements TestExecutionListener {
+        static {
+            try {
+                tooOld(Test.class.getPackage().getImplementationVersion())
+                        .ifPresent(Warnings::print);
+            } catch (NoClassDefFoundError e) {
+                // The project has excluded Jupiter.
+            }
+        }
+    }
+
     private JunitVersions() {}
+
+    static Optional<String> tooOld(@Nullable String jupiter) {
+        return Optional.ofNullable(jupiter)
+                .filter(version -> version.matches("5\\.[0-4]\\..*"))
+                .map(version ->
+                        "classes with @JarnetesTest don't run with JUnit "
+                                + version
+                                + ". They need JUnit 5.5, and 5.9 for all features: import the BOM"
+                                + " org.junit:junit-bom:5.14.4 in your build, and remove JUnit's other versions");
+    }
 
     static Optional<String> conflict(@Nullable String jupiter, @Nullable String platform) {
         if (jupiter == null || platform == null) {

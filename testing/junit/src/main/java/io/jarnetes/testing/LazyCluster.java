@@ -50,6 +50,10 @@ final class LazyCluster {
                 List.of(annotation.flags()));
     }
 
+    boolean isExclusive() {
+        return exclusive;
+    }
+
     boolean fits(JarnetesTest annotation) {
         return exclusive == annotation.exclusive() && settings.equals(settings(annotation));
     }

@@ -1,10 +1,8 @@
 package io.jarnetes.testing;
 
-import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
@@ -36,39 +34,28 @@ final class OtherResolvers {
     }
 
     private static List<?> registered(ExtensionContext context) {
-        Object registry = field(context.getExecutableInvoker(), "extensionRegistry");
-        if (registry == null) {
-            return List.of();
-        }
         try {
+            Object registry = Fields.named(context.getExecutableInvoker(), "extensionRegistry");
+            if (registry == null) {
+                return List.of();
+            }
             Method extensions = registry.getClass().getMethod("getExtensions", Class.class);
             return (List<?>) extensions.invoke(registry, ParameterResolver.class);
-        } catch (ReflectiveOperationException e) {
+        } catch (ReflectiveOperationException | NoSuchMethodError e) {
+            // JUnit before 5.9 has no invoker.
             return List.of();
         }
     }
 
     /** In older versions of JUnit, a context has only the registry of its parent. */
     private static List<?> ofInvocation(ExtensionContext context) {
-        Object test = field(context, "testDescriptor");
+        Object test = Fields.named(context, "testDescriptor");
         // Other templates may do real work when they are asked for their extensions again.
         return test != null
-                        && field(test, "invocationContext")
+                        && Fields.named(test, "invocationContext")
                                 instanceof TestTemplateInvocationContext invocation
                         && invocation.getClass().getPackageName().equals("org.junit.jupiter.params")
                 ? invocation.getAdditionalExtensions()
                 : List.of();
-    }
-
-    private static @Nullable Object field(Object owner, String name) {
-        for (Class<?> type = owner.getClass(); type != null; type = type.getSuperclass()) {
-            try {
-                Field field = type.getDeclaredField(name);
-                return field.trySetAccessible() ? field.get(owner) : null;
-            } catch (ReflectiveOperationException e) {
-                // A superclass may have it.
-            }
-        }
-        return null;
     }
 }

@@ -4,8 +4,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
@@ -14,7 +17,8 @@ import org.junit.platform.commons.support.AnnotationSupport;
  * its initialiser fails, JUnit may tell us nothing.
  *
  * <p>A client that is merely created meanwhile needs no answer yet. One that sends a request blocks
- * the initialiser, so the class is then looked up on the stack of JUnit's thread.
+ * the initialiser, so the class is then looked up on the stack of JUnit's thread, or else taken
+ * from {@link PlannedClasses}.
  */
 final class StartingClass {
 
@@ -27,11 +31,55 @@ final class StartingClass {
     /** One look could fall between two steps of the preparation. */
     private static final int LOOKS_UNTIL_GONE = 5;
 
+    /** The annotated classes that JUnit has planned, but neither started nor skipped. */
+    static final Set<Class<?>> PENDING = ConcurrentHashMap.newKeySet();
+
+    private static final ThreadLocal<StartingClass> CURRENT = new ThreadLocal<>();
+
+    private final @Nullable Class<?> planned;
     private final Thread thread = Thread.currentThread();
     private final ClassLoader loader = testsLoader();
     private @Nullable LazyCluster cluster;
     private boolean named;
     private boolean gone;
+
+    StartingClass(@Nullable Class<?> planned) {
+        this.planned = planned;
+    }
+
+    /** Notes that this thread prepares a class next, which is null if it is unknown. */
+    static StartingClass announce(@Nullable Class<?> planned) {
+        StartingClass next = new StartingClass(planned);
+        CURRENT.set(next);
+        if (DefaultClient.isWanted()) {
+            DefaultClient.JVM.expect(next);
+        }
+        return next;
+    }
+
+    /** The class for which JUnit is creating our extension. */
+    static StartingClass forExtension() {
+        StartingClass current = CURRENT.get();
+        return current != null && current.planned != null ? current : announce(null);
+    }
+
+    /** Notes that JUnit has started or skipped the class that this thread was preparing. */
+    static void endPreparation() {
+        StartingClass current = CURRENT.get();
+        CURRENT.remove();
+        if (current != null) {
+            current.leave();
+        }
+    }
+
+    /** Nobody else would stop an exclusive cluster that only a failed condition has used. */
+    private synchronized void leave() {
+        gone = true;
+        if (!named && cluster != null && cluster.isExclusive()) {
+            cluster.hold();
+            cluster.release();
+        }
+    }
 
     /** The cluster for an annotation: the one that the initialiser has used, if that fits. */
     synchronized LazyCluster clusterFor(JarnetesTest annotation) {
@@ -61,7 +109,7 @@ final class StartingClass {
     }
 
     synchronized boolean isStarting() {
-        return !named && !gone && !preparation().isEmpty();
+        return !named && !gone && (planned != null || !preparation().isEmpty());
     }
 
     /**
@@ -82,15 +130,47 @@ final class StartingClass {
                         annotation(frames.get(i).getClassName()).map(LazyCluster::of).orElse(null);
             }
             if (cluster == null) {
+                cluster = fromPlan(frames).map(LazyCluster::of).orElse(null);
+            }
+            if (cluster == null) {
                 if (!frames.isEmpty() && System.nanoTime() - end >= 0) {
-                    throw new TimeoutException(
-                            "the static initialiser of a class without @JarnetesTest has no cluster yet."
-                                    + " Annotate that class, or move its requests to a @BeforeAll method");
+                    throw new TimeoutException(advice(frames));
                 }
                 wait(LOOK_MILLIS);
             }
         }
         return Optional.ofNullable(cluster);
+    }
+
+    /** Among parallel classes, it is one of those that declare the extension on the stack. */
+    private Optional<JarnetesTest> fromPlan(List<StackTraceElement> frames) {
+        List<String> callers = frames.stream().map(StackTraceElement::getClassName).toList();
+        Stream<Class<?>> candidates =
+                planned != null
+                        ? Stream.of(planned)
+                        : PENDING.stream().filter(type -> declaresAny(type, callers));
+        List<JarnetesTest> settings =
+                candidates
+                        .flatMap(type ->
+                                AnnotationSupport.findAnnotation(type, JarnetesTest.class).stream())
+                        .distinct()
+                        .toList();
+        return settings.size() == 1 ? Optional.of(settings.get(0)) : Optional.empty();
+    }
+
+    private static boolean declaresAny(Class<?> type, List<String> extensions) {
+        return AnnotationSupport.findRepeatableAnnotations(type, ExtendWith.class).stream()
+                .flatMap(declared -> Stream.of(declared.value()))
+                .anyMatch(extension -> extensions.contains(extension.getName()));
+    }
+
+    private static String advice(List<StackTraceElement> frames) {
+        return frames.stream().anyMatch(frame -> frame.getMethodName().equals("<clinit>"))
+                ? "the static initialiser of a class without @JarnetesTest has no cluster yet."
+                        + " Annotate that class, or move its requests to a @BeforeAll method"
+                : "another extension has sent a request before JUnit named the test class."
+                        + " Put @JarnetesTest first, above that extension's annotation,"
+                        + " and send no requests from an extension's constructor";
     }
 
     /** The calls within JUnit's preparation, innermost first; none if the thread is elsewhere. */

@@ -85,7 +85,7 @@ class RelayTest {
         @RegisterExtension static final Extension INITIALISES_THE_CLASS = new Extension() {};
 
         static {
-            List<StartingClass> unknown = List.of(new StartingClass());
+            List<StartingClass> unknown = List.of(new StartingClass(null));
             LazyCluster other =
                     LazyCluster.of(Parallel.class.getAnnotationsByType(JarnetesTest.class)[0]);
             assertThatThrownBy(() -> DefaultClient.agreed(Set.of(), unknown, Duration.ZERO))

@@ -38,6 +38,17 @@ class VersionConflictTest {
     }
 
     @Test
+    void anUnsupportedVersionIsNamed() {
+        Throwable missing = new NoClassDefFoundError("io/fabric8/kubernetes/client/Config");
+        assertThat(VersionConflict.explain(missing, name -> "6.5.1").orElseThrow())
+                .endsWith("6.13 or newer, but the class path has 6.5.1");
+        assertThat(VersionConflict.explain(missing, name -> "").orElseThrow()).endsWith("has none");
+        assertThat(VersionConflict.explain(missing, name -> "6.13.0")).isEmpty();
+        assertThat(JunitVersions.tooOld("5.4.2").orElseThrow()).contains("5.4.2", "need JUnit 5.5");
+        assertThat(JunitVersions.tooOld("5.14.4")).isEmpty();
+    }
+
+    @Test
     void junitIsComparedByItsMinorRelease() {
         assertThat(JunitVersions.conflict("5.14.4", "1.14.1")).isEmpty();
         assertThat(JunitVersions.conflict("6.1.3", "6.1.3")).isEmpty();
