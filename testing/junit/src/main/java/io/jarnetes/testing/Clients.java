@@ -16,6 +16,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,8 +51,8 @@ final class Clients {
     }
 
     /** Returns the client, which may be before the server listens. */
-    static KubernetesClient connect(Config config) {
-        KubernetesClient client = build(config);
+    static KubernetesClient connect(Config config, Consumer<ClientStreams> onClose) {
+        KubernetesClient client = build(config, onClose);
         // The client repeats this request until the server listens; its answer doesn't matter.
         inBackground(() -> client.namespaces().withName("default").get());
         return client;
@@ -89,11 +90,13 @@ final class Clients {
         client.close();
     }
 
-    /** Returns a client that only {@link #close} can close. */
-    static KubernetesClient build(Config config) {
+    /** Returns a client that only {@link #close} can close. Its own close calls {@code onClose}. */
+    static KubernetesClient build(Config config, Consumer<ClientStreams> onClose) {
         HttpClient http = http().newBuilder(config).build();
         return new SharedClient(
-                new KubernetesClientImpl(http, config, null, new KubernetesSerialization()));
+                new KubernetesClientImpl(http, config, null, new KubernetesSerialization()),
+                new ClientStreams(),
+                onClose);
     }
 
     private static synchronized HttpClient.Factory http() {

@@ -119,8 +119,9 @@ final class ClusterObjects {
     /** A finished Pod is healthy, and a Deployment speaks for its ReplicaSets. */
     private boolean isUnready(Tree item, Tree definition) {
         if (definition.has()) {
-            return !new CustomReadyCheck(definition, CustomReadyCheck.Model.WITH_CONDITIONS)
-                    .isReady(item);
+            return new CustomReadyCheck(definition, CustomReadyCheck.Model.WITH_CONDITIONS)
+                            .judge(item)
+                    != Readiness.READY;
         }
         boolean leftOut =
                 switch (item.groupKind()) {

@@ -5,7 +5,6 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * Decides whether a custom resource is ready. If it has conditions, {@code Ready} decides.
@@ -16,14 +15,6 @@ import java.util.stream.Stream;
 record CustomReadyCheck(Tree definition, Model model) {
 
     private static final String ANY_FIELDS = "x-kubernetes-preserve-unknown-fields";
-
-    /** Operators have many more words for success than for work in progress and failure. */
-    private static final String UNFINISHED =
-            "(?is)(?!running|serving|listening|watching|streaming|replicating|monitoring|accepting)"
-                    + "[a-z]+ing(?-i:([^A-Za-z]|[A-Z][a-z]).*)?"
-                    + "|.*(pending|progress|fail|(?<!no)error|invalid|degraded).*"
-                    + "|.*(reject|denied|timed?_?out|backoff|crash|abort|unschedulable|unreachable).*"
-                    + "|(not(?!if)|un(known|ready|healthy|available|bound)).*|new|init|initial|queued";
 
     /** The caller's class for the object. */
     enum Model {
@@ -51,34 +42,44 @@ record CustomReadyCheck(Tree definition, Model model) {
         }
     }
 
-    boolean isReady(Tree item) {
+    Readiness judge(Tree item) {
         if (!ReadyCheck.isAlive(item)) {
-            return false;
+            return Readiness.UNREADY;
         }
         if (!keepsStatus()) {
-            return !dropsStatus();
+            return Readiness.of(!dropsStatus());
         }
-        // Without the subresource, writing the status makes a new generation. A status of the
-        // first generation then comes from the object's creator.
-        long generation = ReadyCheck.generation(item) - (hasSubresource() ? 0 : 1);
-        if (needsCondition(item)) {
-            return ReadyCheck.hasReadyCondition(item, generation);
+        return byGeneration(item)
+                .and(
+                        needsCondition(item)
+                                ? Readiness.of(ReadyCheck.holds(item, "Ready"))
+                                : byFields(item));
+    }
+
+    private Readiness byGeneration(Tree item) {
+        long generation = ReadyCheck.generation(item);
+        if (hasSubresource()) {
+            return Readiness.of(!ReadyCheck.isOutdated(item, generation));
         }
-        Tree status = item.at("status");
-        return generation > 0
-                && isWritten(status)
-                && !ReadyCheck.isBehind(status, generation)
-                && !isUnfinished(status)
-                && !deniesReadiness(item);
+        // Without the subresource, each write of the status makes a new generation. So a status
+        // that is further behind may be outdated, or may have been written in several steps.
+        return ReadyCheck.isOutdated(item, generation - 1) ? Readiness.UNCLEAR : Readiness.READY;
+    }
+
+    private Readiness byFields(Tree item) {
+        boolean fromCreator = !hasSubresource() && ReadyCheck.generation(item) <= 1;
+        if (fromCreator || !isWritten(item.at("status"))) {
+            return Readiness.UNREADY;
+        }
+        return StatusFields.judge(item, schema().at("properties"))
+                .orElse(expectsConditions() ? Readiness.UNCLEAR : Readiness.READY)
+                .and(hasConditions(item) ? Readiness.UNCLEAR : Readiness.READY);
     }
 
     /** What an unready object lacks, for the message of a time-out. */
     String awaited(Tree item) {
-        if (needsCondition(item)) {
-            return "the condition Ready=True";
-        }
-        return expectsConditions()
-                ? "the condition Ready=True, or success in the status field ready, phase or state"
+        return needsCondition(item)
+                ? "the condition Ready=True"
                 : "a status from a controller that shows no error or unfinished work";
     }
 
@@ -94,8 +95,15 @@ record CustomReadyCheck(Tree definition, Model model) {
     }
 
     private boolean needsCondition(Tree item) {
-        return !item.list("status", "conditions").isEmpty()
-                || (model == Model.GENERIC && expectsConditions());
+        return switch (model) {
+            case GENERIC -> hasConditions(item) || expectsConditions();
+            case WITH_CONDITIONS -> hasConditions(item);
+            case WITHOUT_CONDITIONS -> ReadyCheck.condition(item, "Ready").has();
+        };
+    }
+
+    private static boolean hasConditions(Tree item) {
+        return !item.list("status", "conditions").isEmpty();
     }
 
     private boolean expectsConditions() {
@@ -111,32 +119,10 @@ record CustomReadyCheck(Tree definition, Model model) {
         }
         return status.map().keySet().stream()
                 .map(String::valueOf)
-                .filter(key ->
-                        !expectsConditions()
-                                || (key.matches("ready|phase|state")
-                                        && !status.text(key).isEmpty()))
+                .filter(key -> !expectsConditions() || !status.text(key).matches("|\\[]|\\{}"))
                 .anyMatch(key ->
                         !status.at(key).equals(schema.at("default", key))
                                 && !status.at(key).equals(schema.at("properties", key, "default")));
-    }
-
-    private static boolean isUnfinished(Tree status) {
-        return Stream.of(status, status.at("phase"), status.at("state"))
-                        .anyMatch(part ->
-                                part.value() instanceof String word && word.matches(UNFINISHED))
-                || Stream.of("error", "errorMessage")
-                        .anyMatch(key -> !status.text(key).matches("|false|0|\\{}|\\[]"));
-    }
-
-    private boolean deniesReadiness(Tree item) {
-        if (!item.has("status", "ready")) {
-            // Go leaves out a field that is false.
-            return schema().has("properties", "ready");
-        }
-        String ready = item.text("status", "ready");
-        return ready.matches("\\d+") && item.has("spec", "replicas")
-                ? item.number("status", "ready") < item.number("spec", "replicas")
-                : !ready.matches("(?i)true|yes|ready|[1-9]\\d*|(\\d+)/\\1");
     }
 
     private boolean allowsAnyField() {

@@ -9,8 +9,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /**
  * A Kubernetes control plane with controllers and simulated nodes, for tests.
@@ -46,6 +48,11 @@ public final class JarnetesCluster implements AutoCloseable {
     private final KubernetesClient client;
     private final Set<String> testNamespaces = ConcurrentHashMap.newKeySet();
     private final OperatorAccess operators;
+    private final Runnable sharedWarning =
+            Warnings.once(
+                    "close() does nothing on a cluster that test classes share, or on its client, so"
+                            + " watches and informers go on. Stop them yourself, or use"
+                            + " @JarnetesTest(exclusive = true).");
     private volatile boolean closed;
     private volatile boolean shared;
 
@@ -57,8 +64,7 @@ public final class JarnetesCluster implements AutoCloseable {
         this.server = server;
         this.operators = new OperatorAccess(dir, this::command);
         this.kubeconfig = dir.resolve("pki/admin.kubeconfig");
-        this.client = Clients.connect(AdminConfig.read(dir.resolve("pki")));
-        ((SharedClient) client).stopInformersOnClose(true);
+        this.client = Clients.connect(AdminConfig.read(dir.resolve("pki")), this::closeClient);
     }
 
     /** Starts one member of etcd, the API server, all controllers and two nodes. */
@@ -72,6 +78,15 @@ public final class JarnetesCluster implements AutoCloseable {
     }
 
     static JarnetesCluster start(ClusterSettings settings) {
+        try {
+            return launch(settings);
+        } catch (RuntimeException | Error e) {
+            VersionConflict.check(e);
+            throw e;
+        }
+    }
+
+    private static JarnetesCluster launch(ClusterSettings settings) {
         ServerRuntime runtime = RuntimeFinder.find();
         Path dir;
         try {
@@ -93,7 +108,6 @@ public final class JarnetesCluster implements AutoCloseable {
                 // A start that fails removes its keys, and has the better message.
                 server.awaitReady(SILENCE_LIMIT);
             }
-            VersionConflict.check(e);
             throw e;
         }
         try {
@@ -107,7 +121,6 @@ public final class JarnetesCluster implements AutoCloseable {
         } catch (RuntimeException | Error e) {
             // The logs stay, because the message may name them.
             cluster.stop();
-            VersionConflict.check(e);
             throw e;
         }
     }
@@ -141,8 +154,9 @@ public final class JarnetesCluster implements AutoCloseable {
 
     /**
      * A client with the administrator's rights, for all threads. It works until the cluster ends:
-     * closing it only stops its informers, and does nothing if test classes share the cluster. It
-     * uses a token and plain HTTP on loopback; for TLS, make a client from {@link #kubeconfig}.
+     * closing it only ends its informers, watches and other streams, and only warns if test classes
+     * share the cluster. It uses a token and plain HTTP on loopback; for TLS, make a client from
+     * {@link #kubeconfig}.
      */
     public KubernetesClient client() {
         return client;
@@ -266,7 +280,9 @@ public final class JarnetesCluster implements AutoCloseable {
      * Waits until an object is ready: a Pod or Node by its condition, Deployments and similar
      * workloads when their rollout is complete, a Job when it is complete, a claim when it is
      * bound, a custom resource by its condition {@code Ready} or else its status. A status of an
-     * older generation doesn't count, and a kind without a status is ready at once.
+     * older generation doesn't count, and a kind without a status is ready at once. A custom status
+     * with an unknown meaning is accepted, with a warning, once it has stopped changing for two
+     * seconds.
      *
      * @return the object in its ready state
      * @throws AssertionError with its conditions, its Pods' states and their warning events, if
@@ -279,6 +295,24 @@ public final class JarnetesCluster implements AutoCloseable {
     /** Waits until an object is ready, with another time limit. */
     public <T extends HasMetadata> T awaitReady(T item, Duration limit) {
         return Waiting.awaitReady(client, controllers(), item, limit);
+    }
+
+    /**
+     * Waits until an object exists, isn't being deleted, and passes your own rule. While it has no
+     * status, a {@code NullPointerException} from the rule counts as false.
+     *
+     * @return the object that has passed
+     * @throws AssertionError if that takes longer than {@link #PATIENCE}
+     */
+    public <T extends HasMetadata> T awaitReady(T item, Predicate<? super T> ready) {
+        return awaitReady(item, ready, PATIENCE);
+    }
+
+    /** Waits until an object passes your own rule, with another time limit. */
+    public <T extends HasMetadata> T awaitReady(
+            T item, Predicate<? super T> ready, Duration limit) {
+        Objects.requireNonNull(ready, "the predicate is null");
+        return Waiting.awaitReady(client, controllers(), item, ready, limit);
     }
 
     /**
@@ -306,20 +340,29 @@ public final class JarnetesCluster implements AutoCloseable {
     }
 
     /**
-     * Stops everything and removes its data. Does nothing for a cluster that test classes share,
+     * Stops everything and removes its data. Only warns for a cluster that test classes share,
      * which is that of a {@link JarnetesTest} without {@code exclusive}.
      */
     @Override
     public void close() {
-        if (!shared) {
+        if (shared) {
+            sharedWarning.run();
+        } else {
             dispose();
+        }
+    }
+
+    private void closeClient(ClientStreams streams) {
+        if (shared) {
+            sharedWarning.run();
+        } else if (!closed) {
+            streams.end();
         }
     }
 
     /** From now on, only {@link #dispose} stops the cluster. */
     void share() {
         shared = true;
-        ((SharedClient) client).stopInformersOnClose(false);
     }
 
     void dispose() {

@@ -16,6 +16,10 @@ final class OperatorAccess {
     private final Function<String, List<String>> command;
     private final Map<String, KubernetesClient> clients = new HashMap<>();
     private final Map<String, WebhookRedirect> redirects = new HashMap<>();
+    private final Runnable closeWarning =
+            Warnings.once(
+                    "close() does nothing on a client from clientFor, so its watches and informers go"
+                            + " on. Stop them yourself, or build a client from its getConfiguration().");
 
     /**
      * @param command sends a line to the control plane, and returns its result
@@ -35,7 +39,14 @@ final class OperatorAccess {
                         .withNamespace(namespace)
                         .withOauthToken(token)
                         .build();
-        return clients.computeIfAbsent(key, absent -> Clients.build(config));
+        return clients.computeIfAbsent(key, absent -> Clients.build(config, this::closeClient));
+    }
+
+    /** All callers for one account share its client. */
+    private void closeClient(ClientStreams streams) {
+        if (streams.isWatching()) {
+            closeWarning.run();
+        }
     }
 
     synchronized WebhookRedirect redirect(String namespace, String service, int port) {

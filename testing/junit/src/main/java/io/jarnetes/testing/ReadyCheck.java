@@ -67,10 +67,14 @@ final class ReadyCheck {
         return item.has() && !item.has("metadata", "deletionTimestamp");
     }
 
-    static boolean hasReadyCondition(Tree item, long generation) {
-        return holds(item, "Ready")
-                && !isBehind(item.at("status"), generation)
-                && !isBehind(condition(item, "Ready"), generation);
+    private static boolean hasReadyCondition(Tree item, long generation) {
+        return holds(item, "Ready") && !isOutdated(item, generation);
+    }
+
+    /** Whether the status or its condition {@code Ready} is about an older generation. */
+    static boolean isOutdated(Tree item, long generation) {
+        return isBehind(item.at("status"), generation)
+                || isBehind(condition(item, "Ready"), generation);
     }
 
     private static boolean hasReplicas(Tree item, boolean controlled) {
@@ -110,7 +114,7 @@ final class ReadyCheck {
         return Stream.of(counts).allMatch(count -> item.number("status", count) == wanted(item));
     }
 
-    private static long wanted(Tree item) {
+    static long wanted(Tree item) {
         return item.has("spec", "replicas") ? item.number("spec", "replicas") : 1;
     }
 
@@ -131,7 +135,7 @@ final class ReadyCheck {
         return observed != 0 && observed < generation;
     }
 
-    private static boolean holds(Tree item, String type) {
+    static boolean holds(Tree item, String type) {
         return condition(item, type).text("status").equals("True");
     }
 

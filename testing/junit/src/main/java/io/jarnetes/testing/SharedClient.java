@@ -1,14 +1,15 @@
 package io.jarnetes.testing;
 
 import io.fabric8.kubernetes.client.http.HttpClient;
+import io.fabric8.kubernetes.client.http.WebSocket;
 import io.fabric8.kubernetes.client.impl.KubernetesClientImpl;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * A view of a client that its users can't close. Operators close the client that they are given,
@@ -16,31 +17,31 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class SharedClient extends KubernetesClientImpl {
 
-    private final KubernetesClientImpl owner;
-    private final Set<AutoCloseable> informers;
-    private final AtomicBoolean stopsInformers;
+    private static final Set<Class<?>> DERIVED =
+            Set.of(
+                    HttpClient.class,
+                    HttpClient.DerivedClientBuilder.class,
+                    WebSocket.Builder.class);
+    private static final Set<String> STREAMING = Set.of("buildAsync", "consumeBytes", "sendAsync");
 
-    SharedClient(KubernetesClientImpl owner) {
+    private final KubernetesClientImpl owner;
+    private final ClientStreams streams;
+
+    SharedClient(
+            KubernetesClientImpl owner, ClientStreams streams, Consumer<ClientStreams> onClose) {
         super(
-                (HttpClient) unclosable(owner.getHttpClient(), HttpClient.class),
+                (HttpClient) unclosable(owner.getHttpClient(), HttpClient.class, streams, onClose),
                 owner.getConfiguration(),
                 owner::getExecutor,
                 owner.getKubernetesSerialization());
         this.owner = owner;
-        this.informers = ConcurrentHashMap.newKeySet();
-        this.stopsInformers = new AtomicBoolean();
+        this.streams = streams;
     }
 
     private SharedClient(SharedClient original, KubernetesClientImpl owner) {
         super(original);
         this.owner = owner;
-        this.informers = original.informers;
-        this.stopsInformers = original.stopsInformers;
-    }
-
-    /** For a client with only one user, who may close it to stop a controller. */
-    void stopInformersOnClose(boolean wanted) {
-        stopsInformers.set(wanted);
+        this.streams = original.streams;
     }
 
     /** The client that has the connections, threads and informers, and can be closed. */
@@ -57,37 +58,31 @@ final class SharedClient extends KubernetesClientImpl {
     @Override
     public void addToCloseable(AutoCloseable informer) {
         owner.addToCloseable(informer);
-        informers.add(informer);
+        streams.informers().add(informer);
     }
 
     @Override
     public void removeFromCloseable(AutoCloseable informer) {
         owner.removeFromCloseable(informer);
-        informers.remove(informer);
+        streams.informers().remove(informer);
     }
 
     @Override
     public void close() {
         // The cluster closes the owner.
-        if (stopsInformers.get()) {
-            for (AutoCloseable informer : informers) {
-                try {
-                    informer.close();
-                } catch (Exception e) {
-                    throw new JarnetesException("an informer can't be stopped: " + e, e);
-                }
-            }
-        }
+        getHttpClient().close();
     }
 
     /**
      * Protects the HTTP client and those derived from it, which adapters such as OpenShift's close
-     * directly. A proxy fits these interfaces in every version of Fabric8.
+     * directly, and notes their streams. A proxy fits these interfaces in every version of Fabric8.
      */
-    private static Object unclosable(Object target, Class<?> type) {
+    private static Object unclosable(
+            Object target, Class<?> type, ClientStreams streams, Consumer<ClientStreams> onClose) {
         InvocationHandler handler =
                 (proxy, method, arguments) -> {
                     if (method.getName().equals("close")) {
+                        onClose.accept(streams);
                         return null;
                     }
                     if (method.getName().equals("equals")) {
@@ -95,11 +90,18 @@ final class SharedClient extends KubernetesClientImpl {
                     }
                     try {
                         Object result = method.invoke(target, arguments);
+                        if (STREAMING.contains(method.getName())) {
+                            streams.opened(
+                                    arguments[arguments.length - 1], (CompletableFuture<?>) result);
+                        }
+                        // A builder's inherited methods declare a wider type than they return.
+                        if (target.equals(result)) {
+                            return proxy;
+                        }
                         Class<?> returned = method.getReturnType();
-                        boolean derived =
-                                returned == HttpClient.class
-                                        || returned == HttpClient.DerivedClientBuilder.class;
-                        return derived ? unclosable(result, returned) : result;
+                        return DERIVED.contains(returned)
+                                ? unclosable(result, returned, streams, onClose)
+                                : result;
                     } catch (InvocationTargetException e) {
                         throw Objects.requireNonNull(e.getCause());
                     }

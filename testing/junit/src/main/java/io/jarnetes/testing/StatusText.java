@@ -24,8 +24,7 @@ final class StatusText {
         }
         Tree status = item.at("status");
         long generation = ReadyCheck.generation(item);
-        if (ReadyCheck.isBehind(status, generation)
-                || ReadyCheck.isBehind(ReadyCheck.condition(item, "Ready"), generation)) {
+        if (ReadyCheck.isOutdated(item, generation)) {
             parts.add("no controller has reported on generation " + generation);
         }
         if (item.group().equals("apps") && item.has("spec", "replicas")) {

@@ -11,9 +11,12 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -21,6 +24,14 @@ import java.util.stream.Stream;
  * lack the conditions, or make up a status.
  */
 final class Waiting {
+
+    /** How long an unclear status must stay the same to count as final. */
+    private static final Duration SETTLING = Duration.ofSeconds(2);
+
+    private static final String ADVICE = "To use your own rule, call awaitReady(item, predicate).";
+
+    /** The kinds and states that have had their warning. */
+    private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
 
     private final KubernetesClient client;
     private final KubernetesSerialization json;
@@ -54,11 +65,39 @@ final class Waiting {
     }
 
     /** Waits for the object with this name, which may be a replacement of the given one. */
-    @SuppressWarnings("unchecked") // the class of a T
     static <T extends HasMetadata> T awaitReady(
             KubernetesClient client, Controllers controllers, T item, Duration limit) {
         Waiting waiting = new Waiting(client, controllers, item, limit);
-        return (T) waiting.json.convertValue(waiting.ready(item).map(), item.getClass());
+        return waiting.typed(waiting.ready(item), item);
+    }
+
+    /** Waits until the object with this name passes the caller's own rule. */
+    static <T extends HasMetadata> T awaitReady(
+            KubernetesClient client,
+            Controllers controllers,
+            T item,
+            Predicate<? super T> ready,
+            Duration limit) {
+        Waiting waiting = new Waiting(client, controllers, item, limit);
+        Predicate<Tree> passes =
+                now -> {
+                    try {
+                        return ReadyCheck.isAlive(now) && ready.test(waiting.typed(now, item));
+                    } catch (NullPointerException e) {
+                        // Nearly every rule reads the status, which a new object doesn't have yet.
+                        if (!now.at("status").text().matches("|\\{}")) {
+                            throw e;
+                        }
+                        return false;
+                    }
+                };
+        // With reads only, the rule runs on the caller's thread, and sees all fields.
+        return waiting.typed(waiting.await(passes, true, waiting::notReady), item);
+    }
+
+    @SuppressWarnings("unchecked") // the class of a T
+    private <T extends HasMetadata> T typed(Tree object, T model) {
+        return (T) json.convertValue(object.map(), model.getClass());
     }
 
     private Tree ready(HasMetadata item) {
@@ -77,10 +116,49 @@ final class Waiting {
         // Fabric8 passes every watch event through the class that is registered for its kind.
         boolean lossy =
                 json.getRegisteredKubernetesResource(item.getApiVersion(), item.getKind()) != null;
-        return await(
-                check::isReady,
-                lossy,
-                now -> notReady(now) + "\n  It needs " + check.awaited(now) + ".");
+        return awaitCustom(check, lossy);
+    }
+
+    private Tree awaitCustom(CustomReadyCheck check, boolean lossy) {
+        Function<Tree, String> message =
+                now -> notReady(now) + "\n  It needs " + check.awaited(now) + ". " + ADVICE;
+        Tree before = new Tree(null);
+        while (true) {
+            Tree found = await(now -> check.judge(now) != Readiness.UNREADY, lossy, message);
+            if (check.judge(found) == Readiness.READY) {
+                return found;
+            }
+            Predicate<Tree> changed =
+                    now ->
+                            check.judge(now) != Readiness.UNCLEAR
+                                    || !now.at("status").equals(found.at("status"));
+            Duration settled = elapsed().plus(SETTLING);
+            boolean inTime = settled.compareTo(limit) <= 0;
+            Tree last =
+                    elapsed().compareTo(limit) >= 0
+                            ? found
+                            : readUntil(changed, lossy, inTime ? settled : limit, now -> now);
+            if (!changed.test(last)) {
+                // At the limit, a steady state is enough: a counter beside it may never rest.
+                if (!inTime
+                        && before.has()
+                        && !StatusFields.states(before).equals(StatusFields.states(last))) {
+                    throw new AssertionError(message.apply(last));
+                }
+                warnOfUnclear(last);
+                return last;
+            }
+            before = found;
+        }
+    }
+
+    /** Quotes nothing from the status, which may hold a Secret's values. */
+    private static void warnOfUnclear(Tree item) {
+        if (WARNED.add(item.groupKind() + StatusFields.states(item))) {
+            Warnings.print(
+                    "awaitReady can't tell from its status whether %s is ready, and accepts it because its state has stopped changing. %s"
+                            .formatted(item.title(), ADVICE));
+        }
     }
 
     private String notReady(Tree now) {
@@ -174,21 +252,38 @@ final class Waiting {
                 : Stream.of(item.getPlural());
     }
 
+    private Tree await(Predicate<Tree> condition, boolean lossy, Function<Tree, String> message) {
+        return readUntil(
+                condition,
+                lossy,
+                limit,
+                last -> {
+                    throw new AssertionError(message.apply(last));
+                });
+    }
+
+    private Duration elapsed() {
+        return Duration.ofNanos(System.nanoTime() - start);
+    }
+
     /**
      * Fabric8's watch begins with the server's cache, which may not have the test's last write yet.
      * So its result only counts if it is newer than a consistent read.
      *
      * @param lossy whether watch events may lack fields, so that only reads count
+     * @param end counts from the start of the whole wait
+     * @param atEnd makes the result from the last read if the condition doesn't hold by then
      */
-    private Tree await(Predicate<Tree> condition, boolean lossy, Function<Tree, String> message) {
+    private Tree readUntil(
+            Predicate<Tree> condition, boolean lossy, Duration end, UnaryOperator<Tree> atEnd) {
         while (true) {
             Tree now = Tree.of(json, resource.get());
             if (condition.test(now)) {
                 return now;
             }
-            long leftMillis = limit.minusNanos(System.nanoTime() - start).toMillis();
+            long leftMillis = end.minus(elapsed()).toMillis();
             if (leftMillis <= 0) {
-                throw new AssertionError(message.apply(now));
+                return atEnd.apply(now);
             }
             Tree seen =
                     watch(lossy ? next -> next.revision() > now.revision() : condition, leftMillis);

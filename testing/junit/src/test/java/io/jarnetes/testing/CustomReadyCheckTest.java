@@ -36,15 +36,17 @@ class CustomReadyCheckTest {
     }
 
     private static Tree item(int generation, String status) {
-        return tree("metadata: {generation: %d}, status: %s".formatted(generation, status));
+        return tree(
+                "metadata: {generation: %d}, spec: {replicas: 3}, status: %s"
+                        .formatted(generation, status));
     }
 
-    private static boolean isReady(String schema, Model model, String status) {
+    private static Readiness judge(String schema, Model model, String status) {
         Tree definition =
                 tree(
                         "subresources: {status: {}}, schema: {openAPIV3Schema: {properties: {status: {%s}}}}"
                                 .formatted(schema));
-        return new CustomReadyCheck(definition, model).isReady(item(3, status));
+        return new CustomReadyCheck(definition, model).judge(item(3, status));
     }
 
     @ParameterizedTest
@@ -52,63 +54,56 @@ class CustomReadyCheckTest {
             delimiter = '|',
             textBlock =
                     """
-                    false | false | false | type: object | {}
-                    false | false | false | OPEN | {}
-                    false | false | true | OPEN | {url: a}
-                    false | true | true | OPEN | {ready: true}
-                    false | true | true | OPEN | {ready: 3/3}
-                    false | true | true | OPEN | {state: {failed: 0}}
-                    false | false | false | OPEN | {ready: 0}
-                    false | false | false | OPEN | {ready: 1/3}
-                    false | false | false | OPEN | {errorMessage: boom}
-                    false | false | false | OPEN | {ready: true, observedGeneration: 2}
-                    false | false | false | OPEN | {ready: true, conditions: [{type: Synced}]}
-                    true | true | true | OPEN | {conditions: [{type: Ready, status: "True"}], observedGeneration: 0}
-                    false | false | false | properties: {conditions: {}} | {url: a}
-                    false | true | true | properties: {conditions: {}} | {phase: Synced, conditions: []}
-                    true | true | true | properties: {url: {}} | {url: a}
-                    false | false | false | properties: {url: {}} | null
-                    false | false | false | properties: {url: {default: a}} | {url: a}
-                    false | false | false | properties: {ready: {}} | {url: a}
-                    true | true | true | type: string | Done
-                    false | false | false | type: string | Pending
+                    UNREADY | UNREADY | UNREADY | type: object | {}
+                    UNREADY | UNREADY | UNREADY | OPEN | {}
+                    UNREADY | UNCLEAR | READY | OPEN | {url: a}
+                    UNREADY | READY | READY | OPEN | {ready: true}
+                    UNREADY | READY | READY | OPEN | {ready: 3/3}
+                    UNREADY | UNCLEAR | READY | OPEN | {state: {failed: 0}}
+                    UNREADY | UNREADY | UNREADY | OPEN | {ready: false}
+                    UNREADY | UNREADY | UNREADY | OPEN | {ready: 0}
+                    UNREADY | UNREADY | UNREADY | OPEN | {ready: 1/3}
+                    UNREADY | UNREADY | UNREADY | OPEN | {errorMessage: boom}
+                    UNREADY | READY | READY | OPEN | {phase: Ready, error: none}
+                    UNREADY | READY | READY | OPEN | {phase: Forwarding, ready: true}
+                    UNREADY | UNREADY | UNREADY | OPEN | {phase: Running, readyReplicas: 0}
+                    UNREADY | UNREADY | UNREADY | OPEN | {availableReplicas: 2}
+                    UNREADY | UNCLEAR | READY | OPEN | {readyReplicas: 3, availableReplicas: 0}
+                    UNREADY | UNREADY | UNREADY | OPEN | {ready: true, observedGeneration: 2}
+                    UNREADY | UNREADY | UNCLEAR | OPEN | {ready: true, conditions: [{type: Synced}]}
+                    UNREADY | UNREADY | UNREADY | OPEN | {conditions: [{type: Ready, status: "False"}]}
+                    READY | READY | READY | OPEN | {conditions: [{type: Ready, status: "True"}], observedGeneration: 0}
+                    UNREADY | UNCLEAR | UNCLEAR | properties: {conditions: {}} | {url: a}
+                    UNREADY | UNREADY | UNREADY | properties: {conditions: {}} | {conditions: []}
+                    UNREADY | READY | READY | properties: {conditions: {}} | {phase: Synced, conditions: []}
+                    READY | READY | READY | properties: {url: {}} | {url: a}
+                    UNREADY | UNREADY | UNREADY | properties: {url: {}} | null
+                    UNREADY | UNREADY | UNREADY | properties: {url: {default: a}} | {url: a}
+                    UNREADY | UNREADY | UNREADY | properties: {ready: {}} | {url: a}
+                    UNREADY | UNREADY | UNREADY | properties: {readyReplicas: {}} | {replicas: 3}
+                    READY | READY | READY | type: string | Done
+                    UNREADY | UNREADY | UNREADY | type: string | Pending
                     """)
     void theSchemaAndTheClassChooseTheRule(
-            boolean generic, boolean with, boolean without, String schema, String status) {
+            Readiness generic, Readiness with, Readiness without, String schema, String status) {
         assertThat(Model.values())
-                .extracting(model -> isReady(schema.replace("OPEN", OPEN), model, status))
+                .extracting(model -> judge(schema.replace("OPEN", OPEN), model, status))
                 .containsExactly(generic, with, without);
     }
 
-    @Test
-    void onlyUnfinishedPhasesAreRefused() {
-        assertThat(
-                        List.of(
-                                "Deployed",
-                                "OK",
-                                "RUNNING",
-                                "Ready",
-                                "Ingested",
-                                "INGESTED",
-                                "IngressReady",
-                                "Streaming",
-                                "NoErrors",
-                                "Notified"))
-                .allMatch(phase -> isReady(OPEN, Model.WITH_CONDITIONS, "{phase: " + phase + "}"));
-        assertThat(
-                        List.of(
-                                "Pending",
-                                "CREATING",
-                                "WaitingForPods",
-                                "Setting up",
-                                "IN_PROGRESS",
-                                "SyncFailed",
-                                "NotReady",
-                                "Rejected",
-                                "TimedOut",
-                                "CrashLoopBackOff",
-                                "Unknown"))
-                .noneMatch(phase -> isReady(OPEN, Model.WITH_CONDITIONS, "{state: " + phase + "}"));
+    @ParameterizedTest
+    @CsvSource({
+        "READY, Deployed OK RUNNING Ready",
+        "UNCLEAR, Forwarding Enforcing FailoverReady FailedOver NoErrors Notified ScaledDown",
+        "UNREADY, Pending CREATING IN_PROGRESS NotReady Failed Down Stopped TimedOut Unknown"
+    })
+    void onlyWholeWordsAreKnown(Readiness expected, String words) {
+        for (String field : List.of("phase", "state", "status")) {
+            assertThat(words.split(" ", -1))
+                    .allMatch(word ->
+                            judge(OPEN, Model.WITH_CONDITIONS, "{%s: %s}".formatted(field, word))
+                                    == expected);
+        }
     }
 
     @Test
@@ -117,15 +112,18 @@ class CustomReadyCheckTest {
                 new CustomReadyCheck(
                         tree("schema: {openAPIV3Schema: {" + OPEN + "}}"),
                         Model.WITHOUT_CONDITIONS);
-        assertThat(check.isReady(item(3, "{observedGeneration: 2}"))).isTrue();
-        assertThat(check.isReady(item(3, "{observedGeneration: 1}"))).isFalse();
-        assertThat(check.isReady(item(1, "{size: 0}"))).as("sent by its creator").isFalse();
+        assertThat(check.judge(item(3, "{observedGeneration: 2}"))).isEqualTo(Readiness.READY);
+        String ready = "{conditions: [{type: Ready, status: 'True', observedGeneration: 1}]}";
+        assertThat(check.judge(item(3, ready))).as("written twice").isEqualTo(Readiness.UNCLEAR);
+        assertThat(check.judge(item(1, "{size: 0}")))
+                .as("sent by its creator")
+                .isEqualTo(Readiness.UNREADY);
     }
 
     @Test
     void aKindWithoutAStatusIsReadyUnlessItsCrdAnnouncesOne() {
-        assertThat(new CustomReadyCheck(tree("name: v1"), Model.GENERIC).isReady(item(1, "null")))
-                .isTrue();
+        assertThat(new CustomReadyCheck(tree("name: v1"), Model.GENERIC).judge(item(1, "null")))
+                .isEqualTo(Readiness.READY);
         assertThat(
                         new CustomReadyCheck(tree("subresources: {status: {}}"), Model.GENERIC)
                                 .dropsStatus())

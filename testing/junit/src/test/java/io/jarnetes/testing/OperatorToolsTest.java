@@ -76,7 +76,8 @@ class OperatorToolsTest {
                         new ConfigBuilder(cluster.client().getConfiguration())
                                 .withRequestRetryBackoffLimit(0)
                                 .withRequestTimeout(60_000)
-                                .build());
+                                .build(),
+                        ClientStreams::end);
     }
 
     @AfterAll
@@ -105,7 +106,7 @@ class OperatorToolsTest {
     }
 
     private static UserInfo user(Config config) {
-        KubernetesClient client = Clients.build(config);
+        KubernetesClient client = Clients.build(config, ClientStreams::end);
         try {
             return user(client);
         } finally {

@@ -1,6 +1,5 @@
 package io.jarnetes.testing;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
@@ -10,8 +9,6 @@ import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.util.List;
@@ -50,23 +47,19 @@ class OtherExtensionsTest {
     @Test
     void earlyClientsReachTheClusterOfTheirClass() {
         List<ProcessHandle> before = ProcessHandle.current().children().toList();
-        PrintStream err = System.err;
-        ByteArrayOutputStream told = new ByteArrayOutputStream();
-        System.setErr(new PrintStream(told, true, UTF_8));
-        try {
-            run(
-                    false,
-                    12,
-                    DisabledCase.class,
-                    SkippedCase.class,
-                    ApplicationFirstCase.class,
-                    InheritingCase.class,
-                    InitialiserCase.class,
-                    ParametersCase.class);
-        } finally {
-            System.setErr(err);
-        }
-        assertThat(told.toString(UTF_8))
+        String told =
+                Stderr.of(() ->
+                        run(
+                                false,
+                                12,
+                                DisabledCase.class,
+                                SkippedCase.class,
+                                ApplicationFirstCase.class,
+                                InheritingCase.class,
+                                InitialiserCase.class,
+                                ParametersCase.class));
+        assertThat(told)
+                .containsOnlyOnce("@JarnetesTest(exclusive = true)")
                 .containsOnlyOnce("may have a client for another cluster")
                 .contains("OtherSettings.NESTED may have");
         assertThat(ProcessHandle.current().children().toList()).isSubsetOf(before);

@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -163,6 +164,50 @@ class WaitingTest {
         assertNotReady(shop, "it has no status");
     }
 
+    private Shop createShop(String name) {
+        Shop shop = new Shop();
+        shop.getMetadata().setName(name);
+        return client.resource(shop).inNamespace("default").create();
+    }
+
+    private void writeStatus(Shop shop, String json) {
+        client.resource(shop)
+                .subresource("status")
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        ("{'status': " + json + "}").replace('\'', '"'));
+    }
+
+    @Test
+    void anUnknownStateIsAcceptedOnceItRests() {
+        Shop shop = createShop("unknown");
+        writeStatus(shop, "{'phase': 'Forwarding'}");
+        long start = System.nanoTime();
+        assertThat(Stderr.of(() -> CLUSTER.awaitReady(shop, Duration.ofHours(1))))
+                .contains("Shop default/unknown", "awaitReady(item, predicate)");
+        assertThat(Duration.ofNanos(System.nanoTime() - start))
+                .isGreaterThan(Duration.ofMillis(1990));
+        assertThat(Stderr.of(() -> CLUSTER.awaitReady(shop, Duration.ZERO)))
+                .doesNotContain("awaitReady");
+    }
+
+    @Test
+    void aPredicateReplacesTheRules() {
+        Shop shop = createShop("own-rule");
+        Predicate<Shop> hasUrl = now -> now.getStatus().url().equals("a");
+        assertThatThrownBy(() -> CLUSTER.awaitReady(shop, hasUrl, Duration.ZERO))
+                .hasMessageContaining("it has no status");
+        writeStatus(shop, "{'phase': 'Stopped', 'url': 'b'}");
+        Shop ready =
+                CLUSTER.awaitReady(
+                        shop,
+                        now -> {
+                            writeStatus(shop, "{'url': 'a'}");
+                            return hasUrl.test(now);
+                        });
+        assertThat(ready.getStatus().url()).isEqualTo("a");
+    }
+
     @Test
     void aTimeOutNamesItsCause() throws Exception {
         HasMetadata image = workload("Deployment", "image", "web:404", "default");
@@ -239,12 +284,7 @@ class WaitingTest {
     }
 
     private void report(Shop shop, int generation) {
-        client.resource(shop)
-                .subresource("status")
-                .patch(
-                        PatchContext.of(PatchType.JSON_MERGE),
-                        "{\"status\": {\"url\": \"v%1$d\", \"observedGeneration\": %1$d}}"
-                                .formatted(generation));
+        writeStatus(shop, "{'url': 'v%1$d', 'observedGeneration': %1$d}".formatted(generation));
     }
 
     @ParameterizedTest
