@@ -37,7 +37,7 @@
     </dependency>
     <dependency>
       <groupId>io.jarnetes</groupId>
-      <artifactId>testing</artifactId>
+      <artifactId>testing-core</artifactId>
       <version>0.1.0-SNAPSHOT</version>
       <scope>test</scope>
     </dependency>

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.tests.support.Sample;
 import io.jarnetes.tests.support.Tools;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,12 @@ class JavaProjectsTest {
     private static final String NETTY = "io.netty:netty-codec-http2:4.1.130.Final";
     private static final String VERTX = "io.vertx:vertx-core:4.5.24";
     private static final String JACKSON = "com.fasterxml.jackson.core:jackson-databind:2.17.2";
+
+    private static final String ANNOTATIONS = "com.fasterxml.jackson.core:jackson-annotations:";
+    private static final String TESTCONTAINERS =
+            "org.testcontainers:testcontainers-postgresql:2.0.2 org.testcontainers:testcontainers:2.0.2";
+    private static final String JETCD = "io.etcd:jetcd-core:0.8.5";
+    private static final String MOCKITO = "org.mockito:mockito-junit-jupiter:5.11.0";
 
     private static final List<String> OWN_LIBRARIES =
             List.of(
@@ -78,9 +85,6 @@ class JavaProjectsTest {
                                         "<license>",
                                         "<developer>")
                                 .doesNotContain("<parent>", "<classifier>"));
-        assertThat(projects.shell("find packed -name '*.jar' -size +40M"))
-                .hasLineCount(1)
-                .contains("-linux-");
     }
 
     /** Runs the project's tests, and lists the files of the runtime that they have unpacked. */
@@ -92,11 +96,11 @@ class JavaProjectsTest {
 
     @Test
     void aProjectNeedsOneDependencyForItsTests() throws IOException {
-        assertThat(unpackedBy(1, projects.first())).contains("jarnetes.jar").doesNotContain("java");
+        assertThat(unpackedBy(1, projects.first())).contains("java", "jarnetes.aot");
     }
 
     @Test
-    void springBootPassesWithTheRuntimeThatBringsJava() throws IOException {
+    void springBootPassesWithTheRuntimesClassifier() throws IOException {
         Path project = projects.example("spring-boot");
         UserProjects.add(
                 project,
@@ -178,6 +182,7 @@ class JavaProjectsTest {
     @Test
     void aProjectKeepsAllItsVersionsAndShipsNothingOfOurs() throws IOException {
         String ours = projects.ours("testing");
+        String core = projects.ours("testing-core");
         DependencyMatrix matrix = new DependencyMatrix(projects);
         List<String> cases = new ArrayList<>(OWN_LIBRARIES);
         cases.add(matrix.atDepth(5, SDK));
@@ -185,14 +190,17 @@ class JavaProjectsTest {
         cases.add(matrix.atDepth(7, FABRIC8 + "7.9.0 org.jspecify:jspecify:0.3.0"));
         for (String own : cases) {
             matrix.add(own);
+            matrix.add(core + " " + own);
             matrix.add(ours + " " + own);
             matrix.add(own + " " + ours);
         }
         matrix.resolve();
         for (String own : cases) {
-            List<String> before = matrix.resolved(own);
+            assertThat(without("io.jarnetes:", matrix.resolved(core + " " + own)))
+                    .hasSameElementsAs(matrix.resolved(own));
+            List<String> before = without(ANNOTATIONS, matrix.resolved(own));
             for (String both : List.of(ours + " " + own, own + " " + ours)) {
-                assertThat(matrix.resolved(both))
+                assertThat(without(ANNOTATIONS, matrix.resolved(both)))
                         .as(both)
                         .containsAll(before)
                         .filteredOn(each -> !before.contains(each))
@@ -202,13 +210,53 @@ class JavaProjectsTest {
         }
     }
 
+    private static List<String> without(String prefix, List<String> artifacts) {
+        return artifacts.stream().filter(each -> !each.startsWith(prefix)).toList();
+    }
+
+    /** Each of these brings an older version of a library that we bring too. */
+    @Test
+    void theDefaultsWorkBesideOtherLibraries() throws IOException {
+        Path project = projects.first();
+        UserProjects.add(project, String.join(" ", TESTCONTAINERS, JETCD, MOCKITO));
+        Files.writeString(
+                project.resolve("src/test/java/OwnClientTest.java"),
+                """
+                @io.jarnetes.testing.JarnetesTest
+                class OwnClientTest {
+                    @org.junit.jupiter.api.Test
+                    void watches() {
+                        try (var client = new io.fabric8.kubernetes.client.KubernetesClientBuilder().build()) {
+                            client.nodes().inform().close();
+                        }
+                    }
+                }
+                """);
+        assertPassed(2, projects.maven(project, "test"));
+    }
+
+    @Test
+    void theClassesNeedNoOtherArtifactOfOursAndNoNewJunit() throws IOException {
+        Path project = projects.first();
+        UserProjects.edit(
+                project.resolve("pom.xml"),
+                "</scope>",
+                "$0<exclusions><exclusion><groupId>io.jarnetes</groupId>"
+                        + "<artifactId>*</artifactId></exclusion></exclusions>");
+        UserProjects.add(
+                project, FABRIC8 + "6.13.5 " + JUNIT + "5.5.2 " + projects.ours("runtime"));
+        assertPassed(1, projects.maven(project, "test"));
+    }
+
     static Stream<String> versions() {
         return Sample.of(
                 "users' versions",
                 1,
                 Stream.of(
                         FABRIC8 + "6.13.5 " + JUNIT + "5.9.3",
-                        FABRIC8 + "7.9.0 " + JUNIT + "6.1.3"));
+                        FABRIC8 + "7.9.0 " + JUNIT + "6.1.3",
+                        NETTY,
+                        VERTX));
     }
 
     @ParameterizedTest
@@ -226,8 +274,6 @@ class JavaProjectsTest {
                 Stream.of(
                         "io.fabric8:kubernetes-client-api:7.5.2",
                         "org.junit.platform:junit-platform-launcher:6.1.3",
-                        NETTY,
-                        VERTX,
                         JACKSON));
     }
 

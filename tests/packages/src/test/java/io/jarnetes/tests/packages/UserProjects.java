@@ -130,9 +130,9 @@ final class UserProjects {
         return maven("", project, arguments);
     }
 
-    /** Runs tests that must find the runtime in their dependencies, as users' tests do. */
+    /** Runs tests that must find the runtime in their dependencies, and get no installed Java. */
     Tools.Result testWithOwnRuntime(Path project) {
-        return maven("unset JARNETES_RUNTIME", project, "test");
+        return maven("unset JARNETES_RUNTIME", project, "test -Djarnetes.java.home=none");
     }
 
     private Tools.Result maven(String preparation, Path project, String arguments) {
