@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.up;
 
 import io.jarnetes.launcher.directory.DataDirectory;
+import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.os.UserShell;
@@ -39,6 +40,7 @@ public final class ReadyText {
 
                 %s stops everything; the next start brings it back as it was.
                 %sLogs:        %s
+                Components:  see %s%s
                 Start over:  stop, then %s
                 """;
         return text.replace("<", highlighted ? BOLD : "")
@@ -47,9 +49,13 @@ public final class ReadyText {
                         detached ? "any" : "another",
                         setVariables(dir, syntax, name),
                         name.fromAnyFolder(syntax),
-                        detached ? stopCommand(dir, syntax, name) : "Ctrl-C",
+                        detached ? command("stop", dir, syntax, name) : "Ctrl-C",
                         console,
                         syntax.quoted(DataDirectory.logs(dir)),
+                        command("status", dir, syntax, name),
+                        Manifests.of(dir).isPresent()
+                                ? ""
+                                : "; they are Pods in kube-system only with --static-pods",
                         syntax.remove(dir));
     }
 
@@ -84,13 +90,14 @@ public final class ReadyText {
                         connect,
                         inLab ? "" : console,
                         Detached.STAYS,
-                        Detached.isThisProcess() ? stopCommand(dir, syntax, name) : "Ctrl-C");
+                        Detached.isThisProcess() ? command("stop", dir, syntax, name) : "Ctrl-C");
     }
 
-    private static String stopCommand(Path dir, ShellSyntax syntax, CommandName name) {
+    private static String command(String verb, Path dir, ShellSyntax syntax, CommandName name) {
         return "`%s`"
                 .formatted(
-                        (name.text() + " stop " + syntax.line(DataDirectory.naming(dir))).strip());
+                        (name.text() + " " + verb + " " + syntax.line(DataDirectory.naming(dir)))
+                                .strip());
     }
 
     /** The command that connects a shell. */

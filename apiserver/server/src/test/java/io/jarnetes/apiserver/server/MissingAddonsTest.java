@@ -61,13 +61,18 @@ class MissingAddonsTest {
     }
 
     private static String discovery(ServedClient client, String command) throws Exception {
-        return read(client, command, "/apis");
+        Map<String, String> headers =
+                Map.of("Authorization", "Bearer admin", "Kubectl-Command", command);
+        return client.call("GET", "/apis", headers, "").headers().getOrDefault("warning", "");
     }
 
+    /** Returns the hint in an error. A warning would fail {@code --warnings-as-errors}. */
     private static String read(ServedClient client, String command, String path) throws Exception {
         Map<String, String> headers =
                 Map.of("Authorization", "Bearer admin", "Kubectl-Command", command);
-        return client.call("GET", path, headers, "").headers().getOrDefault("warning", "");
+        ServedClient.Reply reply = client.call("GET", path, headers, "");
+        assertThat(reply.headers()).as(path).doesNotContainKey("warning");
+        return reply.json().path("message").asString("").lines().skip(1).findFirst().orElse("");
     }
 
     private static void awaitReady(ServedClient client) {
@@ -317,12 +322,7 @@ class MissingAddonsTest {
                 ServedClient client = new ServedClient(api.url())) {
             awaitReady(client);
             for (String path :
-                    List.of(
-                            SYSTEM + "pods",
-                            SYSTEM + "pods/etcd-controlplane",
-                            SYSTEM + "pods?labelSelector=component%3Detcd",
-                            "/api/v1/pods",
-                            "/api/v1/nodes/controlplane")) {
+                    List.of(SYSTEM + "pods/etcd-controlplane", "/api/v1/nodes/controlplane")) {
                 assertThat(read(client, GET, path))
                         .as(path)
                         .contains("jarnetes status", "jarnetes logs", "up --static-pods");
@@ -334,15 +334,15 @@ class MissingAddonsTest {
                             PODS,
                             PODS + "/etcd-0",
                             SYSTEM + "pods/web",
-                            SYSTEM + "pods?labelSelector=app",
-                            "/api/v1/pods?fieldSelector=spec.nodeName%3Da")) {
+                            SYSTEM + "pods",
+                            SYSTEM + "pods?labelSelector=component%3Detcd",
+                            SYSTEM + "pods?labelSelector=k8s-app%3Dkube-dns",
+                            "/api/v1/pods")) {
                 assertThat(read(client, GET, path)).as(path).isEmpty();
             }
             assertThat(create(client, PODS, task("wget web", true)))
                     .as("without checks of Pods")
                     .isEmpty();
-            Eventually.until(
-                    "the list has a Pod", () -> read(client, GET, "/api/v1/pods").isEmpty());
         }
     }
 

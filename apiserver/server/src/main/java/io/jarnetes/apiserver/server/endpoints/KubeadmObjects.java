@@ -1,20 +1,22 @@
 package io.jarnetes.apiserver.server.endpoints;
 
-import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.server.admission.MissingAddons;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.RequestInfo;
+import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.server.errors.ApiStatus;
 import io.jarnetes.apiserver.server.nodes.KubeletConfig;
-import io.jarnetes.apiserver.server.registry.ListOptions;
-import io.jarnetes.apiserver.server.registry.Registry;
-import io.jarnetes.apiserver.server.registry.RequestContext;
 import java.util.Optional;
 
 /**
- * Warns a user of kubectl who looks for an object that every kubeadm cluster has, and {@code up}
- * lacks. Exercises begin that way. Like {@link MissingAddons}, this needs {@code --missing-addons}.
+ * Gives a hint to a user of kubectl who asks for an object that every kubeadm cluster has, and
+ * {@code up} lacks. Exercises begin that way. Like {@link MissingAddons}, this needs {@code
+ * --missing-addons}.
+ *
+ * <p>The hint is a second line of the error. A warning would fail reads that succeed upstream, such
+ * as {@code kubectl get --ignore-not-found --warnings-as-errors}.
  */
-record KubeadmObjects(Registry registry, KubeletConfig kubelets) {
+record KubeadmObjects(KubeletConfig kubelets) {
 
     private static final String SYSTEM = "kube-system";
     private static final String COMPONENT = "(etcd|kube-(apiserver|controller-manager|scheduler))";
@@ -24,32 +26,19 @@ record KubeadmObjects(Registry registry, KubeletConfig kubelets) {
     private static final String SEARCHES =
             "kubectl (get|describe|logs|exec|edit|label|taint|drain|cordon|uncordon)";
 
-    Optional<String> listed(ApiRequest request) {
-        RequestInfo info = request.info();
-        boolean everywhere = info.namespace().isEmpty();
-        if (!info.resource().equals("pods")
-                || !(everywhere || info.namespace().equals(SYSTEM))
-                || !isSearch(request)) {
-            return Optional.empty();
+    /** Returns the error, with a hint if there is one. */
+    ApiException explain(ApiRequest request, ApiException error) {
+        Optional<String> hint = error.is("NotFound") ? hint(request) : Optional.empty();
+        if (hint.isEmpty()) {
+            return error;
         }
-        String labels = info.labelSelector();
-        if (labels.matches("tier==?control-plane|component==?" + COMPONENT)) {
-            return controlPlane();
-        }
-        if (labels.matches("k8s-app==?" + NETWORK)) {
-            return network();
-        }
-        // Workers have Pods in kube-system, and a list of all namespaces is mostly for the user's
-        // own.
-        return labels.isEmpty()
-                        && info.fieldSelector().isEmpty()
-                        && kubelets.simulatesWorkloads()
-                        && !(everywhere && hasPods())
-                ? controlPlane()
-                : Optional.empty();
+        ApiStatus status = error.status();
+        String message = status.message() + "\nHint: " + hint.get();
+        return new ApiException(
+                new ApiStatus(status.code(), status.reason(), message, status.details()));
     }
 
-    Optional<String> notFound(ApiRequest request) {
+    private Optional<String> hint(ApiRequest request) {
         if (!isSearch(request)) {
             return Optional.empty();
         }
@@ -70,15 +59,6 @@ record KubeadmObjects(Registry registry, KubeletConfig kubelets) {
     private static boolean isSearch(ApiRequest request) {
         String command = request.headers().first("Kubectl-Command");
         return command != null && command.matches(SEARCHES);
-    }
-
-    private boolean hasPods() {
-        return registry.find(new GroupResource("", "pods"), "")
-                .filter(pods ->
-                        !pods.list(RequestContext.internal(""), ListOptions.CACHED)
-                                .items()
-                                .isEmpty())
-                .isPresent();
     }
 
     private Optional<String> controlPlane() {

@@ -81,7 +81,7 @@ public final class ResourceHandler implements ApiHandler {
         this.kubeadm =
                 connections == null || connections.kubelets().missingAddons().isEmpty()
                         ? null
-                        : new KubeadmObjects(registry, connections.kubelets());
+                        : new KubeadmObjects(connections.kubelets());
         this.codec = codec;
         this.converter = converter;
         this.tables = tables;
@@ -125,17 +125,11 @@ public final class ResourceHandler implements ApiHandler {
         if (deprecated != null) {
             response.addHeader("Warning", Warnings.header(deprecated));
         }
-        if (kubeadm != null && route == Route.LIST) {
-            kubeadm.listed(request).ifPresent(warnings);
-        }
         try {
             run(route, request, response, warnings, snapshot, definition);
         } catch (ApiException refused) {
-            if (kubeadm != null && refused.is("NotFound")) {
-                kubeadm.notFound(request).ifPresent(warnings);
-            }
             warnings.headers().forEach(each -> response.addHeader(each.getKey(), each.getValue()));
-            throw refused;
+            throw kubeadm == null ? refused : kubeadm.explain(request, refused);
         }
     }
 
