@@ -17,6 +17,7 @@ import io.jarnetes.launcher.text.UserException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code jarnetes status}: prints the {@link Diagnosis} of the cluster on a data directory. */
@@ -28,7 +29,8 @@ public final class StatusCommand extends OwnCommand {
 
             Asks every component for its health. If something is wrong, shows the cause, what fails
             because of it, and the commands that help. It changes nothing. The exit status is 0 if
-            the cluster is healthy.
+            the cluster is healthy. A quota, policy or taint that only keeps workloads out is a note
+            on standard error, and doesn't count.
 
             In a challenge it shows only symptoms, and an unmet goal counts as unhealthy.
             """;
@@ -55,12 +57,15 @@ public final class StatusCommand extends OwnCommand {
         List<Finding> findings = findings(dir, diagnosis, invocation);
         CommandName name = CommandName.of(invocation.env());
         if (output.get().equals("json")) {
-            invocation.out().println(json(findings, diagnosis.table(), name).toPrettyString());
+            invocation.out().println(json(findings, diagnosis, name).toPrettyString());
         } else {
-            for (Finding finding : findings) {
-                invocation.out().print(finding.calling(name).text() + "\n\n");
-            }
             invocation.out().print(name.in(diagnosis.table().text(Terminal.width(invocation))));
+            for (Finding finding : findings) {
+                invocation.out().print("\n" + finding.calling(name).text() + "\n");
+            }
+            invocation.out().flush();
+            // Scripts read each line of a healthy cluster's standard output as a component.
+            diagnosis.restrictions().forEach(text -> invocation.err().println("Note: " + text));
         }
         return findings.isEmpty() ? 0 : 1;
     }
@@ -80,11 +85,15 @@ public final class StatusCommand extends OwnCommand {
         return unmet.isEmpty() ? diagnosis.findings() : List.of(Symptoms.of(dir, unmet));
     }
 
-    private static ObjectNode json(List<Finding> findings, StatusTable table, CommandName name) {
+    private static ObjectNode json(List<Finding> findings, Diagnosis diagnosis, CommandName name) {
+        StatusTable table = diagnosis.table();
+        Stream<String> notes =
+                Stream.concat(
+                        table.notes().stream().map(name::in), diagnosis.restrictions().stream());
         return Json.of(
                 "healthy", findings.isEmpty(),
                 "findings", findings.stream().map(each -> each.calling(name)).toList(),
                 "components", table.rows(),
-                "notes", table.notes().stream().map(name::in).toList());
+                "notes", notes.toList());
     }
 }

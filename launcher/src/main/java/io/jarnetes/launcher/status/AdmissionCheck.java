@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Finds the webhooks, policies and quotas that refuse the {@link Trials}, and dead webhooks. */
+/**
+ * Finds dead webhooks, and the rules that refuse the {@link Trials}. A rule is a finding if it
+ * stops the components' own writes, and only a restriction if it refuses new workloads.
+ */
 final class AdmissionCheck {
 
     private static final String GROUP = "/apis/admissionregistration.k8s.io/v1/";
@@ -46,12 +49,6 @@ final class AdmissionCheck {
         }
     }
 
-    /** The argument for {@code kubectl get}. Emulated versions lack the policies. */
-    static String mutatingResources(Evidence seen) {
-        boolean served = seen.survey().get(MUTATING_BINDINGS).code() != 404;
-        return "mutatingwebhookconfigurations" + (served ? ",mutatingadmissionpolicies" : "");
-    }
-
     void tryWrites() {
         boolean hooks = false;
         for (String path : PATHS) {
@@ -60,19 +57,15 @@ final class AdmissionCheck {
         Trials trials = new Trials(seen);
         List<Trials.Trial> creations = trials.creations(Trials.PLAIN, hooks);
         List<Trials.Trial> all = new ArrayList<>(hooks ? trials.others() : List.of());
-        Answer refusal = firstRefusal(creations);
-        if (refusal != null && refusal.code() / 100 == 4) {
-            // A rule that a Deployment can satisfy isn't damage.
+        Answer denial = firstDenial(creations);
+        if (denial != null) {
+            found.addRestriction("a plain Deployment in default is refused: " + denial.text());
+            // A Pod that satisfies the rule may reach a broken webhook behind it.
             creations = trials.creations(Trials.RESTRICTED, hooks);
-            Answer second = firstRefusal(creations);
-            if (second != null && second.text().contains(" usage per ")) {
-                creations = trials.creations(Trials.RESTRICTED_WITHOUT_LIMITS, hooks);
-            }
-            if (firstRefusal(creations) == null) {
-                seen.table().remark("a plain Deployment in default is refused: " + refusal.text());
-            }
         }
-        all.addAll(creations);
+        creations.stream()
+                .filter(trial -> trial.passed() || !trial.deniedByRule())
+                .forEach(all::add);
         List<Trials.Trial> unexplained = new ArrayList<>();
         for (Trials.Trial trial : all) {
             if (!trial.passed() && !blame(trial)) {
@@ -100,9 +93,9 @@ final class AdmissionCheck {
         }
     }
 
-    private static @Nullable Answer firstRefusal(List<Trials.Trial> trials) {
+    private static @Nullable Answer firstDenial(List<Trials.Trial> trials) {
         for (Trials.Trial trial : trials) {
-            if (!trial.passed()) {
+            if (!trial.passed() && trial.deniedByRule()) {
                 return trial.answer().join();
             }
         }
@@ -158,7 +151,7 @@ final class AdmissionCheck {
             add(
                     new Finding(
                             "quota",
-                            "a ResourceQuota of the namespace default refuses new workloads: "
+                            "a ResourceQuota of the namespace default refuses a component's write: "
                                     + quota.group(),
                             List.of(trial.effect()),
                             List.of(

@@ -225,6 +225,16 @@ public final class Diagnosis {
         return shown(found.all(), ChallengeFiles.isChallenge(seen.cures().dir()));
     }
 
+    /**
+     * What keeps new workloads from running although the cluster works as it was told to, such as a
+     * quota, a policy or a taint. Empty in a challenge, where it could be the answer.
+     */
+    public List<String> restrictions() {
+        return ChallengeFiles.isChallenge(seen.cures().dir())
+                ? List.of()
+                : List.copyOf(found.restrictions());
+    }
+
     /** The findings that keep the cluster from becoming ready until somebody repairs it. */
     public List<Finding> causes() {
         // A start that stalls before a challenge's set-up has nothing to hide.

@@ -17,10 +17,14 @@ public record Finding(String kind, String cause, List<String> effects, List<Stri
     private static final String INDENT = "  ";
 
     public Finding {
-        // A cause may quote keys or a webhook's message, whose line breaks could fake commands.
-        cause = cause.replaceAll("\\p{Cc}", " ");
+        cause = oneLine(cause);
         effects = List.copyOf(effects);
         commands = List.copyOf(commands);
+    }
+
+    /** A text may quote keys or a webhook's message, whose line breaks could fake commands. */
+    static String oneLine(String text) {
+        return text.replaceAll("\\p{Cc}", " ");
     }
 
     Finding withEffects(List<String> more) {

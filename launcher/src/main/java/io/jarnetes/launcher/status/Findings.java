@@ -9,6 +9,7 @@ import java.util.Set;
 final class Findings {
 
     private final List<Finding> all = new ArrayList<>();
+    private final List<String> restrictions = new ArrayList<>();
     private final Set<String> blocking = new HashSet<>();
     private final Set<String> explained = new HashSet<>();
     private final Set<String> misconfigured = new HashSet<>();
@@ -34,6 +35,15 @@ final class Findings {
             }
         }
         all.add(finding);
+    }
+
+    /** See {@link Diagnosis#restrictions}. */
+    void addRestriction(String sentence) {
+        restrictions.add(Finding.oneLine(sentence));
+    }
+
+    List<String> restrictions() {
+        return restrictions;
     }
 
     /** Notes that a finding covers what is wrong with this component. */

@@ -17,8 +17,6 @@ record NodeCheck(Evidence seen, Findings found) {
 
     static final String UNSCHEDULED = "/api/v1/pods?limit=20&fieldSelector=spec.nodeName%3D";
 
-    private static final List<String> PENDING = List.of("new Pods stay Pending");
-
     /**
      * @param selector the node selector that admission gives a new Pod
      */
@@ -44,16 +42,9 @@ record NodeCheck(Evidence seen, Findings found) {
         if (open == 0 && !closed.isEmpty()) {
             reportUnschedulable(closed);
         } else if (open > 0 && !selected) {
-            found.add(
-                    new Finding(
-                            "node-selector",
-                            "admission gives new Pods the node selector %s, which no node has"
-                                    .formatted(selector),
-                            PENDING,
-                            List.of(
-                                    seen.cures()
-                                            .kubectl("get", AdmissionCheck.mutatingResources(seen)),
-                                    seen.cures().kubectl("describe", "namespace", "default"))));
+            notePending(
+                    "admission gives them the node selector %s, which no node has"
+                            .formatted(selector));
         } else if (open > 0) {
             checkCapacity(open);
         }
@@ -97,24 +88,19 @@ record NodeCheck(Evidence seen, Findings found) {
 
     private void reportUnschedulable(List<Node> nodes) {
         List<String> causes = new ArrayList<>();
-        List<String> commands = new ArrayList<>();
         for (Node node : nodes) {
             if (node.unschedulable()) {
                 causes.add(node.name() + " is cordoned");
-                commands.add(seen.cures().kubectl("uncordon", node.name()));
             }
             for (Taint taint : taints(node)) {
-                String text = taint.key() + ":" + taint.effect();
-                causes.add(node.name() + " has the taint " + text);
-                commands.add(seen.cures().kubectl("taint", "node", node.name(), text + "-"));
+                causes.add(node.name() + " has the taint " + taint.key() + ":" + taint.effect());
             }
         }
-        found.add(
-                new Finding(
-                        "unschedulable",
-                        "no node takes new Pods: " + String.join(", ", causes),
-                        PENDING,
-                        commands));
+        notePending(String.join(", ", causes));
+    }
+
+    private void notePending(String why) {
+        found.addRestriction("new Pods stay Pending: " + why);
     }
 
     /** Reads the scheduler's message on Pending Pods, which is cheaper than counting all Pods. */
@@ -123,25 +109,7 @@ record NodeCheck(Evidence seen, Findings found) {
             KubeObject pod = KubeObject.of(tree);
             String why = pod.condition("PodScheduled").message();
             if (why.contains(" " + open + " Too many pods")) {
-                var owner = pod.controller();
-                String hash = "-" + pod.label("pod-template-hash");
-                String command =
-                        owner != null && owner.name().endsWith(hash)
-                                ? seen.cures()
-                                        .kubectl(
-                                                "scale",
-                                                "deployment",
-                                                owner.name().replace(hash, ""),
-                                                "-n",
-                                                pod.namespace(),
-                                                "--replicas=1")
-                                : seen.cures().kubectl("get", "pods", "--all-namespaces");
-                found.add(
-                        new Finding(
-                                "nodes-full",
-                                "every node has as many Pods as it can take",
-                                PENDING,
-                                List.of(command)));
+                notePending("every node has as many Pods as it can take");
                 return;
             }
         }

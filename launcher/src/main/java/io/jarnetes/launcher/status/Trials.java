@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -30,6 +31,11 @@ record Trials(Evidence seen) {
             "system:serviceaccount:kube-system:deployment-controller";
     private static final String REPLICA_SETS =
             "system:serviceaccount:kube-system:replicaset-controller";
+
+    /** Upstream's words for the refusals that have a rule's status code, but come from no rule. */
+    private static final Pattern FAILURE =
+            Pattern.compile(
+                    "cannot \\w+ resource|looking up service account|failed calling webhook");
 
     /** The longest time-out of a webhook. The API server names a hanging one only after that. */
     private static final Duration LONGEST_WEBHOOK = Duration.ofSeconds(30);
@@ -49,9 +55,6 @@ record Trials(Evidence seen) {
                 "capabilities": {"drop": ["ALL"]}, "seccompProfile": {"type": "RuntimeDefault"}}}]}
             """;
 
-    /** Leaves requests and limits to the defaults of a LimitRange. */
-    static final String RESTRICTED_WITHOUT_LIMITS = RESTRICTED.replaceFirst("\"resources\".*", "");
-
     /**
      * @param effect what a refusal means
      * @param awaited whether a start waits for this write
@@ -60,6 +63,18 @@ record Trials(Evidence seen) {
 
         boolean lacksNamespace() {
             return answer.join().text().contains("namespaces \"default\" not found");
+        }
+
+        /**
+         * Whether admission has judged the object and said no, as opposed to a failure of a
+         * webhook, of authorization, or of a controller.
+         */
+        boolean deniedByRule() {
+            Answer got = answer.join();
+            // A webhook may deny a request with any code.
+            return got.text().contains(" denied ")
+                    || (List.of(400, 403, 422).contains(got.code())
+                            && !FAILURE.matcher(got.text()).find());
         }
 
         /** NotFound and Conflict count as passed if they are only about the object itself. */
