@@ -63,11 +63,6 @@ expire() {
       -set_serial 7 -days -1 -out "$D/expired" && mv "$D/expired" "$D/pki/$1.crt"
 }
 
-# Succeeds after the last write of a first start, which gives the administrator an RSA key.
-pki_settled() {
-  grep -qE 'client-key-data: .{1000}' "$D/pki/admin.kubeconfig"
-}
-
 # mark N: writes a key through etcd-N, so that this member is sure to have it. The keys after it
 # hide it from the check at a member's start, which compares only the oldest and newest writes.
 mark() {

@@ -58,9 +58,9 @@ final class Catalog {
             return name.equals("serviceaccount-controller");
         }
 
-        /** Whether the Pods of a Deployment can't run without it. */
-        boolean forDeployments() {
-            return first() || FOR_DEPLOYMENTS.contains(alias);
+        /** Whether a Deployment's Pods need it, or it has something to write in a new cluster. */
+        boolean early() {
+            return first() || EARLY.contains(alias);
         }
     }
 
@@ -88,8 +88,16 @@ final class Catalog {
                     "storageversion-garbage-collector-controller",
                     "storage-version-gc");
 
-    private static final Set<String> FOR_DEPLOYMENTS =
-            Set.of("deployment", "replicaset", "nodelifecycle", "root-ca-cert-publisher");
+    private static final Set<String> EARLY =
+            Set.of(
+                    "deployment",
+                    "replicaset",
+                    "nodelifecycle",
+                    "root-ca-cert-publisher",
+                    "clusterrole-aggregation",
+                    "nodeipam",
+                    "service-cidr-controller",
+                    "ttl");
 
     private Catalog() {}
 

@@ -131,14 +131,6 @@ public final class ControllerManager extends RunningComponent {
         return manager;
     }
 
-    /**
-     * The accounts in kube-system that it creates for its controllers. Some are created shortly
-     * after the controllers have started.
-     */
-    public static List<String> accountNames() {
-        return Catalog.accounts();
-    }
-
     private void run() {
         try {
             LeaderElector.Settings election = config.leaderElection();
@@ -160,11 +152,15 @@ public final class ControllerManager extends RunningComponent {
     }
 
     private void lead() {
-        try {
-            startControllers();
-        } catch (InterruptedException | StoppedException e) {
-            Thread.currentThread().interrupt();
+        start(Catalog.Entry::early);
+        if (accounts != null && !closed) {
+            Informer known = informers.of(Resource.SERVICE_ACCOUNTS);
+            context.afterFirstRound(() -> makeAccounts(accounts, known));
         }
+        // No task waits for the head start, so the manager can come to rest during it.
+        var _ =
+                config.headStart()
+                        .thenRun(() -> starts.start(() -> start(entry -> !entry.early())));
     }
 
     private EventRecorder elections(LeaderElector.@Nullable Settings election) {
@@ -196,20 +192,15 @@ public final class ControllerManager extends RunningComponent {
         }
     }
 
-    private void startControllers() throws InterruptedException {
-        start(Catalog.Entry::forDeployments);
-        // Unlike join, a latch can be interrupted.
-        CountDownLatch over = new CountDownLatch(1);
-        var _ = config.headStart().thenRun(over::countDown);
-        over.await();
-        start(entry -> !entry.forDeployments());
-        if (accounts != null) {
-            Informer known = informers.of(Resource.SERVICE_ACCOUNTS);
-            context.afterFirstRound(() -> makeAccounts(accounts, known));
+    private void start(Predicate<Catalog.Entry> which) {
+        try {
+            startEach(which);
+        } catch (InterruptedException | StoppedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
-    private void start(Predicate<Catalog.Entry> which) throws InterruptedException {
+    private void startEach(Predicate<Catalog.Entry> which) throws InterruptedException {
         for (Catalog.Entry entry : Catalog.entries()) {
             if (which.test(entry) && enabled(entry, config)) {
                 synchronized (controllers) {
@@ -245,13 +236,7 @@ public final class ControllerManager extends RunningComponent {
         there.await(FIRST_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /**
-     * As upstream, creates all accounts, even those whose controllers have nothing to do yet.
-     *
-     * <p>The first snapshot of a test's cluster waits for these accounts, so they come after the
-     * controllers' first writes. If a snapshot lacked those, the controllers would repeat them in
-     * every reset, and slow it down.
-     */
+    /** As upstream, creates all accounts, even those whose controllers have nothing to do yet. */
     private void makeAccounts(ServiceAccountClients all, Informer known) {
         for (String account : Catalog.accounts()) {
             if (known.get(ServiceAccountClients.NAMESPACE, account).isEmpty()) {

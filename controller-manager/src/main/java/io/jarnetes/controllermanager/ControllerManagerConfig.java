@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param useServiceAccountCredentials whether each controller acts as its own service account
  * @param serving health and metrics over HTTPS; null for none
  * @param settings the flags of single controllers, such as the autoscaler
- * @param headStart until it completes, only the controllers that Deployments need are started
+ * @param headStart until it completes, only the controllers that a new cluster and its Deployments
+ *     need are started
  */
 public record ControllerManagerConfig(
         KubeConfig kubeconfig,

@@ -36,7 +36,9 @@ public abstract class OwnCommand implements Program {
             invocation.out().print(CommandName.of(invocation.env()).in(help(invocation.args())));
             return 0;
         }
-        return run(invocation, flags.parse(name, invocation.args()));
+        List<String> words = flags.parse(name, invocation.args());
+        flags.announceUse();
+        return run(invocation, words);
     }
 
     /** The help text; {@code args} may name a subcommand. */

@@ -5,6 +5,7 @@ import io.jarnetes.base.flags.FlagUsage;
 import io.jarnetes.base.flags.Flags;
 import io.jarnetes.base.output.Suggestion;
 import io.jarnetes.launcher.directory.DataDirectory;
+import io.jarnetes.launcher.directory.RepairFile;
 import io.jarnetes.launcher.text.TextEncoding;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.text.flags.FlagException;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The flags of our own commands. Their syntax is that of upstream's flags, but their errors are in
@@ -29,6 +31,7 @@ public final class OwnFlags {
     private final Flags flags = new Flags(FlagSyntax.RELAXED_PFLAG);
     private final Map<String, String> wanted = new HashMap<>();
     private final Map<Flag<Integer>, Range> ranges = new HashMap<>();
+    private @Nullable Flag<String> dataDir;
 
     private record Range(int least, int most, String words) {}
 
@@ -104,7 +107,19 @@ public final class OwnFlags {
 
     /** {@code --data-dir}, the directory of a control plane. */
     public Flag<String> dataDir(String usage) {
-        return flags.string("data-dir", DataDirectory.usual(), usage);
+        dataDir = flags.string("data-dir", DataDirectory.usual(), usage);
+        return dataDir;
+    }
+
+    /** Tells an {@code up} that waits for a repair that a command uses its directory. */
+    void announceUse() {
+        try {
+            if (dataDir != null) {
+                new RepairFile(directory(dataDir)).touch();
+            }
+        } catch (UserException e) {
+            // A command that needs the directory reports a wrong path itself.
+        }
     }
 
     /** The absolute path of a directory that a flag names. */

@@ -26,6 +26,7 @@ import io.jarnetes.launcher.up.Detached;
 import io.jarnetes.launcher.up.Owner;
 import io.jarnetes.launcher.up.PrintedCommands;
 import io.jarnetes.launcher.up.ReadyText;
+import io.jarnetes.launcher.up.RepairWait;
 import io.jarnetes.launcher.up.RunningCluster;
 import io.jarnetes.launcher.up.StartLog;
 import io.jarnetes.launcher.workers.DockerWorkers;
@@ -50,7 +51,8 @@ public final class UpCommand extends OwnCommand {
             Starts etcd, kube-apiserver, kube-controller-manager, kube-scheduler and simulated
             nodes in one process, and stays in the foreground until Ctrl-C, unless it has --detach.
             A component that ends is started again. A broken cluster keeps running, so that you can
-            repair it. With --workers, Pods run in real containers.
+            repair it; without a terminal, it exits with 1 unless a repair begins within a minute.
+            With --workers, Pods run in real containers.
             """;
 
     private static final UpOptions DEFAULTS = UpOptions.usual(Path.of(UpOptions.DATA_DIR));
@@ -285,20 +287,28 @@ public final class UpCommand extends OwnCommand {
             @Nullable Owner owner) {
         PrintStream out = invocation.out();
         Platform.current().listenForStop(options.dataDir(), () -> invocation.stop().complete(null));
-        try (RunningCluster cluster =
-                ClusterSetup.start(
-                        options,
-                        staticPods.get(),
-                        Programs.all(),
-                        inLab,
-                        saved,
-                        console,
-                        new StartLog(out, System::nanoTime, CommandName.of(invocation.env())),
-                        owner != null
-                                ? null
-                                : causes ->
-                                        printCauses(options.dataDir(), causes, inLab, invocation),
-                        invocation.stop())) {
+        try (RepairWait repair = new RepairWait(options.dataDir(), inLab, invocation);
+                RunningCluster cluster =
+                        ClusterSetup.start(
+                                options,
+                                staticPods.get(),
+                                Programs.all(),
+                                inLab,
+                                saved,
+                                console,
+                                new StartLog(
+                                        out, System::nanoTime, CommandName.of(invocation.env())),
+                                owner != null
+                                        ? null
+                                        : causes ->
+                                                repair.begin(
+                                                        causes,
+                                                        notReadyText(
+                                                                options.dataDir(),
+                                                                causes,
+                                                                inLab,
+                                                                invocation)),
+                                invocation.stop())) {
             if (!invocation.stop().isDone()) {
                 long started = ManagementFactory.getRuntimeMXBean().getStartTime();
                 double seconds = (System.currentTimeMillis() - started) / 1000.0;
@@ -312,26 +322,25 @@ public final class UpCommand extends OwnCommand {
                 notifyServiceManager(invocation);
                 if (owner != null) {
                     owner.serve(cluster);
+                } else {
+                    repair.ready(cluster);
                 }
                 CompletableFuture.anyOf(invocation.stop(), cluster.failed()).join();
             }
             if (!invocation.stop().isDone()) {
                 throw new UserException(cluster.failed().join());
             }
+            repair.throwIfGivenUp();
             out.println("stopping");
         }
         return 0;
     }
 
-    private static void printCauses(Path dir, String causes, boolean inLab, Invocation invocation) {
+    private static String notReadyText(
+            Path dir, String causes, boolean inLab, Invocation invocation) {
         String console = UpConsole.line(dir, Terminal.isInteractive(invocation));
         CommandName name = CommandName.of(invocation.env());
-        invocation
-                .out()
-                .print(
-                        ReadyText.notReady(
-                                dir, causes, console, inLab, ShellSyntax.current(), name));
-        invocation.out().flush();
+        return ReadyText.notReady(dir, causes, console, inLab, ShellSyntax.current(), name);
     }
 
     private static void printNextSteps(UpOptions options, boolean detached, Invocation invocation) {

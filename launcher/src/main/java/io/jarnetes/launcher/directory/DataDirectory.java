@@ -95,6 +95,7 @@ public final class DataDirectory implements AutoCloseable {
             directory.removeEnv();
             StatusFile.delete(dir);
             FaultFile.delete(dir);
+            new RepairFile(dir).delete();
             new Swap(dir).finish();
             return directory;
         } catch (IOException | RuntimeException e) {

@@ -4,14 +4,18 @@ import io.jarnetes.base.FreePorts;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.network.BindAddress;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.timeout.ProgressTimeout;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
@@ -24,6 +28,11 @@ import java.util.stream.Stream;
  * @param scheduler the port for health and metrics
  */
 public record Ports(int apiserver, List<MemberSlot> members, int controllerManager, int scheduler) {
+
+    /** An {@code up} whose data directory was just deleted keeps its ports for a moment. */
+    private static final Duration RELEASE_LIMIT = Duration.ofMillis(250);
+
+    private static final long RETRY_NANOS = 25_000_000;
 
     public Ports {
         members = List.copyOf(members);
@@ -98,7 +107,17 @@ public record Ports(int apiserver, List<MemberSlot> members, int controllerManag
      */
     public static Ports choose(UpOptions options, List<MemberSlot> kept) {
         BindAddress.of(options.bindAddress()).requireUsable();
-        return choose(options, kept, true);
+        ProgressTimeout timeout = new ProgressTimeout(RELEASE_LIMIT);
+        while (true) {
+            try {
+                return choose(options, kept, true);
+            } catch (UserException e) {
+                if (!(e.getCause() instanceof BindException) || timeout.exhausted()) {
+                    throw e;
+                }
+                LockSupport.parkNanos(RETRY_NANOS);
+            }
+        }
     }
 
     /** Chooses ports without checking whether the requested ones are free. */

@@ -5,6 +5,7 @@ import io.jarnetes.apiserver.server.storage.Storage;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import io.jarnetes.base.Activity;
 import io.jarnetes.base.Program;
+import io.jarnetes.kubeclient.ReconcileLoop;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.Tasks;
 import io.jarnetes.kubeclient.informers.Informer;
@@ -126,6 +127,12 @@ public final class Activities {
     public boolean atRest() {
         wakeTasks();
         return busy().isEmpty();
+    }
+
+    /** Whether a queue has work, be it only a failed reconcile that waits for its next attempt. */
+    public boolean anyQueued() {
+        return all().stream()
+                .anyMatch(each -> each instanceof ReconcileLoop<?> loop && !loop.idle());
     }
 
     /** Waits until {@link #atRest}. */

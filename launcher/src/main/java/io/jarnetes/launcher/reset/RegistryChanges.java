@@ -7,10 +7,7 @@ import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -31,7 +28,6 @@ final class RegistryChanges implements WatchListener {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition heard = lock.newCondition();
-    private final Set<String> awaited = new HashSet<>();
     private long delivered;
     private long lastWrite;
     private volatile String lastKey = "";
@@ -74,29 +70,6 @@ final class RegistryChanges implements WatchListener {
         }
     }
 
-    /**
-     * Names keys that don't exist yet, for {@link #awaitExpected}. Call it before the watch starts.
-     */
-    void expect(Collection<String> keys) {
-        awaited.addAll(keys);
-    }
-
-    /** Waits until all expected keys have been written. Gives up if none comes within the limit. */
-    void awaitExpected(Duration limit) {
-        lock.lock();
-        try {
-            ProgressTimeout timeout = new ProgressTimeout(limit, awaited::size);
-            while (!awaited.isEmpty() && failure == null && !timeout.exhausted()) {
-                heard.awaitNanos(ASK_NANOS);
-            }
-            awaited.clear();
-        } catch (InterruptedException e) {
-            throw interrupted(e);
-        } finally {
-            lock.unlock();
-        }
-    }
-
     private static UserException interrupted(InterruptedException e) {
         Thread.currentThread().interrupt();
         return new UserException("interrupted while waiting for etcd", e);
@@ -116,7 +89,6 @@ final class RegistryChanges implements WatchListener {
                 if (Restoration.covers(event.kv().key())) {
                     lastWrite = Math.max(lastWrite, event.kv().modRevision());
                     lastKey = new String(event.kv().key(), StandardCharsets.UTF_8);
-                    awaited.remove(lastKey);
                 }
             }
             heard.signalAll();

@@ -1,8 +1,6 @@
 package io.jarnetes.launcher.reset;
 
 import io.jarnetes.base.Program;
-import io.jarnetes.controllermanager.ControllerManager;
-import io.jarnetes.controllermanager.KubeControllerManager;
 import io.jarnetes.etcd.client.ClientTls;
 import io.jarnetes.etcd.client.EtcdClient;
 import io.jarnetes.etcd.client.EtcdClientConfig;
@@ -21,11 +19,8 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Gatherers;
@@ -47,11 +42,6 @@ public final class Snapshots implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final int WRITES_IN_FLIGHT = 64;
     private static final String ACCOUNTS = Restoration.PREFIX + "serviceaccounts/kube-system/";
-
-    /**
-     * How long the first state waits for the controllers' ServiceAccounts, which flags may disable.
-     */
-    private static final Duration ACCOUNTS_LIMIT = Duration.ofSeconds(10);
 
     private final EventLoopGroup loops;
     private final EtcdClient client;
@@ -81,31 +71,17 @@ public final class Snapshots implements AutoCloseable {
                                                 pki.certificate("etcd/healthcheck-client"),
                                                 pki.key("etcd/healthcheck-client"))),
                         loops);
-        OpResult.Range accounts = read(ACCOUNTS);
-        if (running.stream().anyMatch(KubeControllerManager.class::isInstance)) {
-            changes.expect(missingAccounts(accounts.kvs()));
-        }
+        long revision = read(ACCOUNTS).header().revision();
         watch =
                 client.watch()
                         .start(
                                 WatchOptions.prefix(Keys.utf8(Restoration.PREFIX))
-                                        .from(accounts.header().revision() + 1),
+                                        .from(revision + 1),
                                 changes);
     }
 
-    private static Set<String> missingAccounts(List<KeyValue> present) {
-        Set<String> keys = new HashSet<>();
-        ControllerManager.accountNames().forEach(name -> keys.add(ACCOUNTS + name));
-        present.forEach(kv -> keys.remove(new String(kv.key(), StandardCharsets.UTF_8)));
-        return keys;
-    }
-
-    /**
-     * Saves the state as soon as it has settled. The first state waits for all ServiceAccounts of
-     * controllers: a later reset would delete those that were created afterwards.
-     */
+    /** Saves the state as soon as it has settled. */
     public synchronized void save(String name) {
-        changes.awaitExpected(ACCOUNTS_LIMIT);
         awaitSettled(new ProgressTimeout(LIMIT));
         saved.put(name, read(Restoration.PREFIX).kvs());
     }

@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.status;
 
 import io.jarnetes.base.probe.Problem;
+import io.jarnetes.launcher.directory.RepairFile;
 import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.ShellSyntax;
 import java.nio.file.Path;
@@ -13,6 +14,8 @@ public final class ConsoleFindings {
     private ConsoleFindings() {}
 
     public static List<Problem> of(Path dir, boolean inLab, Map<String, String> env) {
+        // An open console counts as a repair in progress.
+        new RepairFile(dir).touch();
         return Diagnosis.of(dir).findings().stream()
                 .map(finding -> inLab ? finding : finding.calling(CommandName.of(env)))
                 .map(finding ->

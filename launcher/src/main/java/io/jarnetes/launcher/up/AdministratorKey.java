@@ -39,16 +39,6 @@ public final class AdministratorKey implements AutoCloseable {
         return replaced;
     }
 
-    public void replaceAfter(CompletableFuture<?> moreUrgent) {
-        var _ = moreUrgent.thenRun(this::replaceUnlessClosed);
-    }
-
-    private synchronized void replaceUnlessClosed() {
-        if (!closed) {
-            var _ = replace();
-        }
-    }
-
     private void renew() {
         if (!credentials.pki().suitsEveryClient(Profiles.admin())) {
             write(Algorithm.RSA_2048.generate());

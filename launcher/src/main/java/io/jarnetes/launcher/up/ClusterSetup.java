@@ -51,6 +51,7 @@ public final class ClusterSetup {
             Progress progress,
             @Nullable Consumer<String> notReady,
             CompletableFuture<Void> stop) {
+        UpProcess.stopIfLeftBehind(options.dataDir(), progress::notice);
         DataDirectory directory = DataDirectory.open(options.dataDir());
         DockerWorkers workers = new DockerWorkers(directory.path());
         try {

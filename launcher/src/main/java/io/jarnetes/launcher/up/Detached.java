@@ -74,6 +74,7 @@ public final class Detached {
             throw new UserException(
                     "--detach would end this container; give that flag to docker instead");
         }
+        UpProcess.stopIfLeftBehind(dir, invocation.out()::println);
         // The log of a control plane that runs must stay, and a foreign folder must get none.
         try (DataDirectory directory = DataDirectory.open(dir)) {
             Files.createDirectories(directory.logs());

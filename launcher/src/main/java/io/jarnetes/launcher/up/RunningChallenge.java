@@ -74,6 +74,7 @@ final class RunningChallenge implements ChallengeProbe {
         } else if (awaitHealthy(ready, launched, stop, shown)) {
             stage.components().ready();
             stage.staticPods().awaitMirrors(stop);
+            FirstWrites.await(stage.running(), false, stop);
             challenge.setup().run(stage, challenge.goals());
             if (!stop.isDone()) {
                 ChallengeFiles.markBuilt(dir);

@@ -34,6 +34,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -66,7 +68,7 @@ public final class RunningCluster implements AutoCloseable {
     private final ProgramStarter starter;
     private final TemporaryControls temporary;
 
-    /** Ends shortly after the start. Until then, only what a Deployment needs is running. */
+    /** Ends shortly after the start. Until then, only the most urgent controllers run. */
     private final CompletableFuture<Void> headStart = new CompletableFuture<>();
 
     private final CompletableFuture<Void> wasReady = new CompletableFuture<>();
@@ -227,8 +229,8 @@ public final class RunningCluster implements AutoCloseable {
             throw new UserException("logs can't be written: " + Sentence.of(e), e);
         }
         boolean isChallenge = ChallengeFiles.isChallenge(dataDir());
-        // Tests' snapshots and challenges need all controllers, and workers need several to join.
-        if (options.temporary() || isChallenge || options.workers().enabled()) {
+        // Challenges need all controllers, and workers need several to join.
+        if (isChallenge || options.workers().enabled()) {
             headStart.complete(null);
         }
         if (notReady != null) {
@@ -255,7 +257,7 @@ public final class RunningCluster implements AutoCloseable {
         if (challenge != null) {
             open(challenge, stop);
         } else if (readyWait().await(launched, stop, progress, onStall)) {
-            announceReady(stop);
+            announceReady(stop, existing);
         }
     }
 
@@ -283,10 +285,25 @@ public final class RunningCluster implements AutoCloseable {
         }
     }
 
-    private void announceReady(CompletableFuture<Void> stop) {
+    private void announceReady(CompletableFuture<Void> stop, boolean existing) {
         components.ready();
+        // A temporary control plane makes the key only when its kubeconfig is asked for, so
+        // that it doesn't take CPU time from the first test.
+        if (!options.temporary()) {
+            administratorKey.replace().join();
+        }
         if (staticPods != null) {
             staticPods.awaitMirrors(stop);
+        }
+        if (!options.components().apiOnly()
+                && !FirstWrites.await(starter.running(), existing, stop)
+                && !existing) {
+            progress.notice(
+                    "Warning: the controllers haven't finished their first writes; see `jarnetes logs kube-controller-manager`");
+        }
+        // A test's first snapshot needs all controllers.
+        if (options.temporary()) {
+            headStart.complete(null);
         }
         var _ = headStart.completeOnTimeout(null, HEAD_START_MILLIS, TimeUnit.MILLISECONDS);
         credentials.remoteAccess().ifPresent(progress::notice);
@@ -294,11 +311,6 @@ public final class RunningCluster implements AutoCloseable {
             reportSpareNodes();
         }
         markReady();
-        // A temporary control plane makes the key only when its kubeconfig is asked for, so
-        // that it doesn't take CPU time from the first test.
-        if (!options.temporary()) {
-            administratorKey.replaceAfter(headStart);
-        }
     }
 
     private void markReady() {
@@ -315,6 +327,19 @@ public final class RunningCluster implements AutoCloseable {
 
     public CompletableFuture<String> failed() {
         return components.failed();
+    }
+
+    /** A member's error, if so many have failed for good that etcd has no quorum. */
+    Optional<String> etcdFailure() {
+        Map<String, String> errors = new TreeMap<>();
+        for (ComponentStatus each : components()) {
+            if (each.state() == ComponentStatus.State.FAILED) {
+                errors.put(each.name(), each.name() + " has failed: " + each.lastReason());
+            }
+        }
+        return errors.isEmpty() || lines.majorityRuns(name -> !errors.containsKey(name))
+                ? Optional.empty()
+                : errors.values().stream().findFirst();
     }
 
     public List<ComponentStatus> components() {

@@ -4,6 +4,7 @@ import io.jarnetes.launcher.directory.ChallengeContainer;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.ProcessId;
 import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.directory.RepairFile;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
 import io.jarnetes.os.Platform;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Ends the process that holds a data directory, if there is one, and waits for that. */
@@ -29,6 +31,17 @@ public final class UpProcess {
     /** Stops it as Ctrl-C does. */
     public static void stop(Path dir) {
         end(dir, process -> Platform.current().requestStop(process, dir));
+    }
+
+    /**
+     * Makes room for a start. A script that has seen {@code up --detach} fail assumes that nothing
+     * runs, also after its repair has made that process ready.
+     */
+    static void stopIfLeftBehind(Path dir, Consumer<String> notices) {
+        if (new RepairFile(dir).namesDetachedHolder() && DirectoryLock.isHeld(dir)) {
+            notices.accept("stopping the control plane that was left running for a repair");
+            stop(dir);
+        }
     }
 
     /** For a cluster whose data is no longer needed. */

@@ -7,7 +7,6 @@ import io.jarnetes.etcd.client.EtcdException;
 import io.jarnetes.etcd.client.WatchListener.Event;
 import io.jarnetes.etcd.client.kv.KeyValue;
 import io.jarnetes.etcd.rpc.wire.Code;
-import io.jarnetes.tests.support.Eventually;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -46,18 +45,6 @@ class RegistryChangesTest {
     void leasesThatAreRenewedDoNotCount() {
         written("leases/kube-system/kube-scheduler", 7);
         assertThat(quietAfter(6, () -> {})).isTrue();
-    }
-
-    @Test
-    void expectedKeysAreAwaitedUntilTheLastOneIsWritten() throws InterruptedException {
-        changes.expect(List.of("/registry/a", "/registry/b"));
-        written("a", 2);
-        Thread waiting = Thread.startVirtualThread(() -> changes.awaitExpected(Duration.ofDays(1)));
-        Eventually.until(
-                "it waits for the second key",
-                () -> waiting.getState() == Thread.State.TIMED_WAITING);
-        written("b", 3);
-        assertThat(waiting.join(LIMIT)).isTrue();
     }
 
     @Test

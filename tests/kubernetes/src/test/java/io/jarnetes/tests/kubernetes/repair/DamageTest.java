@@ -83,7 +83,6 @@ class DamageTest {
             lab.connect();
             lab.type("kubectl create secret generic old --from-literal=a=b");
             deploy(lab, "old");
-            lab.until("up has written all keys", () -> lab.attempt("pki_settled").status() == 0);
             lab.until("the new cluster is healthy", () -> lab.findings().isEmpty());
             each.steps().play(lab, oldObjects(lab));
             return each.name();

@@ -14,12 +14,16 @@ import io.jarnetes.launcher.cli.MemberCommand;
 import io.jarnetes.launcher.cli.SnapshotCommand;
 import io.jarnetes.launcher.cli.StatusCommand;
 import io.jarnetes.launcher.cli.StopCommand;
+import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.os.Folders;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Jar;
+import io.jarnetes.tests.support.TestPorts;
 import io.jarnetes.tests.support.Tools;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.nio.file.StandardOpenOption;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -35,11 +39,13 @@ class UnreadyTest {
         return home.resolve("jarnetes-data");
     }
 
-    private String up(int status, String flag) throws IOException {
-        try (Jar jar =
-                Jar.start(
-                        home,
-                        List.of("up", "--detach", "--ephemeral-ports", "--members=1", flag))) {
+    private Jar start(String mode, String... flags) throws IOException {
+        Stream<String> usual = Stream.of("up", mode, "--ephemeral-ports", "--members=1");
+        return Jar.start(home, Stream.concat(usual, Stream.of(flags)).toList());
+    }
+
+    private String up(int status, String... flags) throws IOException {
+        try (Jar jar = start("--detach", flags)) {
             assertThat(jar.await(240)).as(jar.output()).isEqualTo(status);
             return jar.output();
         }
@@ -99,5 +105,54 @@ class UnreadyTest {
                 .until(
                         "timeout 30 kubectl create namespace repaired",
                         text -> text.contains("created") || text.contains("already exists"));
+    }
+
+    private void damageDatabase() throws IOException {
+        Files.write(
+                data().resolve("etcd-1/member/snap/db"), new byte[8192], StandardOpenOption.WRITE);
+    }
+
+    @Test
+    void withoutATerminalUpEndsIfNobodyRepairsIt() throws Exception {
+        up(0, "--api-only");
+        stop();
+        damageDatabase();
+        try (Jar jar = start("--detach=false", "--api-only")) {
+            assertThat(jar.await(400)).as(jar.output()).isOne();
+            assertThat(jar.output()).contains("exits in a minute", "wasn't repaired");
+        }
+        assertThat(data().resolve("etcd-1/member/snap/db")).isNotEmptyFile();
+    }
+
+    @Test
+    void aFailedDetachIsNotInTheWayOfTheNextStart() throws Exception {
+        String[] flags = {
+            "--api-only",
+            "--apiserver-port=" + TestPorts.take(1).getFirst(),
+            "--etcd-client-ports=" + TestPorts.take(1).getFirst()
+        };
+        up(0, flags);
+        run(new SnapshotCommand(), "save", "good");
+        stop();
+        damageDatabase();
+        up(1, flags);
+        run(new SnapshotCommand(), "restore", "good");
+        up(0, flags);
+        assertThat(up(1, flags)).contains("in use by a running jarnetes");
+
+        stop();
+        damageDatabase();
+        up(1, flags);
+        ProcessHandle left = Remembered.read(data()).process().handle().orElseThrow();
+        try {
+            Folders.delete(data());
+            up(0, flags);
+            // A process that nobody has reaped is alive, but has no command.
+            Eventually.until(
+                    "the first process ends", () -> left.info().command().orElse("").isEmpty());
+            assertThat(data().resolve("jarnetes.env")).exists();
+        } finally {
+            left.destroyForcibly();
+        }
     }
 }

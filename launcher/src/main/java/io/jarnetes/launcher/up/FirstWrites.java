@@ -1,0 +1,51 @@
+package io.jarnetes.launcher.up;
+
+import io.jarnetes.base.Program;
+import io.jarnetes.launcher.reset.Activities;
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.timeout.ProgressTimeout;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * The last step of a start: waits for what controllers and nodes add to a cluster, such as the
+ * rules of the ClusterRole {@code view} and the default StorageClass. It asks whether they are at
+ * rest, because a list of objects would depend on every flag that switches something off.
+ */
+final class FirstWrites {
+
+    private static final Duration NEW_LIMIT = Duration.ofSeconds(10);
+
+    /** An existing cluster seldom lacks anything, and its workloads may never let it rest. */
+    private static final Duration EXISTING_LIMIT = Duration.ofSeconds(2);
+
+    private static final long POLL_NANOS = 5_000_000;
+
+    private FirstWrites() {}
+
+    /** Returns false if time runs out first. */
+    static boolean await(List<Program> running, boolean existing, CompletableFuture<?> stop) {
+        Duration limit = existing ? EXISTING_LIMIT : NEW_LIMIT;
+        Activities activities = new Activities(running, limit);
+        ProgressTimeout timeout = new ProgressTimeout(limit);
+        try {
+            while (!stop.isDone() && !(existing ? activities.atRest() : isFinished(activities))) {
+                if (timeout.exhausted()) {
+                    return false;
+                }
+                LockSupport.parkNanos(POLL_NANOS);
+            }
+            return true;
+        } catch (UserException e) {
+            // The informers haven't caught up within the limit.
+            return false;
+        }
+    }
+
+    /** A write that has met a conflict is at rest until its retry, but still missing. */
+    private static boolean isFinished(Activities activities) {
+        return !activities.anyQueued() && activities.atRest() && !activities.anyQueued();
+    }
+}

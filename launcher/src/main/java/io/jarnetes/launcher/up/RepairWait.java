@@ -1,0 +1,151 @@
+package io.jarnetes.launcher.up;
+
+import io.jarnetes.base.Invocation;
+import io.jarnetes.base.output.Terminal;
+import io.jarnetes.launcher.directory.ChallengeFiles;
+import io.jarnetes.launcher.directory.RepairFile;
+import io.jarnetes.launcher.status.Diagnosis;
+import io.jarnetes.launcher.text.CommandName;
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.timeout.StopSignal;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Ends an {@code up} that waits for a repair in vain: because a script waits for its exit status
+ * instead, or because its data directory is gone.
+ */
+public final class RepairWait implements AutoCloseable {
+
+    /** Short, because the next {@code up} may follow {@code rm -r} at once, and needs the ports. */
+    private static final Duration POLL = Duration.ofMillis(50);
+
+    private static final Duration HEALTHY_POLL = Duration.ofSeconds(1);
+
+    private final Path dir;
+    private final boolean inLab;
+    private final Invocation invocation;
+    private final RepairFile file;
+    private final StopSignal closed = new StopSignal();
+    private final Thread thread =
+            Thread.ofPlatform().name("repair-wait").daemon().unstarted(this::watch);
+    private volatile @Nullable RunningCluster ready;
+    private volatile @Nullable RepairDeadline deadline;
+    private volatile @Nullable String failure;
+    private volatile String causes = "";
+    private volatile boolean fileWritten;
+
+    public RepairWait(Path dir, boolean inLab, Invocation invocation) {
+        this.dir = dir;
+        this.inLab = inLab;
+        this.invocation = invocation;
+        this.file = new RepairFile(dir);
+    }
+
+    /**
+     * Begins the wait, or updates its causes.
+     *
+     * @param message printed only when the file is there, because a script may act on it at once
+     */
+    public synchronized void begin(String newCauses, String message) {
+        boolean first = causes.isEmpty();
+        causes = newCauses;
+        if (first) {
+            fileWritten = file.write(Detached.isThisProcess());
+            deadline = isUnattended() ? new RepairDeadline(file.touched()) : null;
+        }
+        invocation.out().print(message);
+        if (first && deadline != null) {
+            invocation.out().println(CommandName.of(invocation.env()).in(RepairDeadline.RULE));
+        }
+        invocation.out().flush();
+        startThread();
+    }
+
+    /** Ends the wait. Another one begins if etcd fails for good, as on a full disk. */
+    public synchronized void ready(RunningCluster cluster) {
+        end();
+        if (!ChallengeFiles.isChallenge(dir)) {
+            ready = cluster;
+            startThread();
+        }
+    }
+
+    /** Throws if the stop of {@code up} came from here. */
+    public void throwIfGivenUp() {
+        String why = failure;
+        if (why != null) {
+            throw new UserException(why);
+        }
+    }
+
+    private boolean isUnattended() {
+        return !inLab && !Detached.isThisProcess() && !Terminal.isInteractive(invocation);
+    }
+
+    private void end() {
+        causes = "";
+        deadline = null;
+    }
+
+    private void startThread() {
+        if (thread.getState() == Thread.State.NEW) {
+            thread.start();
+        }
+    }
+
+    /** Counts its pauses instead of reading a clock, so that a laptop's sleep doesn't count. */
+    private void watch() {
+        while (closed.pause(fileWritten || deadline != null ? POLL : HEALTHY_POLL)
+                && !invocation.stop().isDone()) {
+            RepairDeadline limit = deadline;
+            if (fileWritten && file.directoryIsGone()) {
+                abandon();
+            } else if (limit != null && limit.isOver(POLL, file.touched(), this::causeIsGone)) {
+                giveUp("the cluster wasn't repaired; its data is still in " + dir + "\n" + causes);
+            } else {
+                followEtcd();
+            }
+        }
+    }
+
+    private void followEtcd() {
+        RunningCluster cluster = ready;
+        if (cluster != null) {
+            Optional<String> why = cluster.etcdFailure();
+            why.ifPresentOrElse(text -> begin(text, ""), this::end);
+        }
+    }
+
+    private boolean causeIsGone() {
+        try {
+            return ready == null && Diagnosis.of(dir).causes().isEmpty();
+        } catch (RuntimeException e) {
+            // Files that a diagnosis can't read still need a repair.
+            return false;
+        }
+    }
+
+    /** An orderly stop writes and deletes files, whose paths may be a new cluster's by now. */
+    private void abandon() {
+        String why = "the data directory " + dir + " is gone";
+        boolean ownsProcess = invocation.err() == System.err;
+        if (ownsProcess) {
+            invocation.err().println("up: " + why);
+            Runtime.getRuntime().halt(1);
+        }
+        giveUp(why);
+    }
+
+    private void giveUp(String why) {
+        failure = why;
+        invocation.stop().complete(null);
+    }
+
+    @Override
+    public void close() {
+        closed.stop();
+    }
+}
