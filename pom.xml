@@ -688,7 +688,8 @@
             <argLine>@{argLine} ${test.jvm}</argLine>
             <excludedEnvironmentVariables>${test.withoutVariables}</excludedEnvironmentVariables>
             <forkCount>${test.forks}</forkCount>
-            <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
+            <!-- A complete run of the scenarios takes over an hour in one module. -->
+            <forkedProcessTimeoutInSeconds>14400</forkedProcessTimeoutInSeconds>
             <includes>
               <include>**/*Test.java</include>
             </includes>

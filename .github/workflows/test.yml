@@ -55,12 +55,16 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          # The choice of scenarios needs the commit of their last complete run.
+          fetch-depth: 0
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: 25
       # The runner moves HOME, but Java takes the home folder from /etc/passwd.
-      - run: hack/prepare
+      - run: |
+          git config --global --add safe.directory "$PWD"
+          hack/prepare
         env:
           HOME: /root
       - run: hack/test --all ${SAMPLE:+--sample "$SAMPLE"}

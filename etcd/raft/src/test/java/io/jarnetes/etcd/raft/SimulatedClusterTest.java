@@ -55,9 +55,7 @@ final class SimulatedClusterTest {
             throw new AssertionError(
                     "seed "
                             + seed
-                            + "; replay: mvn -pl etcd/raft -am test"
-                            + " -Dtest=SimulatedClusterTest -Dsurefire.failIfNoSpecifiedTests=false"
-                            + " -Dseed="
+                            + "; replay: hack/test --test SimulatedClusterTest -Dseed="
                             + seed,
                     e);
         }

@@ -2,10 +2,11 @@ package io.jarnetes.tests.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.tests.support.Sample;
 import io.jarnetes.tests.support.labs.Lesson;
 import io.jarnetes.tests.support.labs.LessonShell;
 import io.jarnetes.tests.support.labs.Student;
+import io.jarnetes.tests.support.scenarios.ScenarioTest;
+import io.jarnetes.tests.support.scenarios.Scenarios;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,16 +14,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs the lessons of {@code docs/labs} with Docker Compose, as an ordinary user, one after another
  * in one clone. {@code LessonPlayTest} runs them without Docker, and the same commands must print
- * the same. {@code -Dlesson=02} selects one page.
+ * the same.
  */
 @Tag("containers")
 @SuppressWarnings("NullAway.Init") // set before all tests
@@ -62,15 +63,15 @@ class LessonComposeTest {
         }
     }
 
-    static Stream<Path> withTheHostsTools() throws IOException {
-        return Sample.of("lessons", 1, Lesson.chosen().stream());
+    static Stream<Named<Path>> withTheHostsTools() throws IOException {
+        return Scenarios.choose("lessons-on-compose", Lesson.withoutWorkers());
     }
 
-    static Stream<Path> inTheToolsShell() throws IOException {
-        return Sample.of("lessons in the shell", 1, Lesson.chosen().stream());
+    static Stream<Named<Path>> inTheToolsShell() throws IOException {
+        return Scenarios.choose("lessons-in-the-shell", Lesson.withoutWorkers());
     }
 
-    @ParameterizedTest
+    @ScenarioTest
     @MethodSource
     void withTheHostsTools(Path page) throws IOException {
         List<Lesson.Step> steps = Lesson.read(page).stepsWithContainers();
@@ -84,7 +85,7 @@ class LessonComposeTest {
         }
     }
 
-    @ParameterizedTest
+    @ScenarioTest
     @MethodSource
     void inTheToolsShell(Path page) throws IOException {
         try {

@@ -3,13 +3,15 @@ package io.jarnetes.tests.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.model.HealthCheck;
-import io.jarnetes.tests.support.Sample;
 import io.jarnetes.tests.support.UpstreamPrograms;
 import io.jarnetes.tests.support.labs.Containers;
 import io.jarnetes.tests.support.labs.LessonShell;
 import io.jarnetes.tests.support.labs.SeedPlayer;
 import io.jarnetes.tests.support.labs.TypedShell;
 import io.jarnetes.tests.support.labs.WorkshopPorts;
+import io.jarnetes.tests.support.scenarios.Scenario;
+import io.jarnetes.tests.support.scenarios.ScenarioTest;
+import io.jarnetes.tests.support.scenarios.Scenarios;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,15 +62,19 @@ class SeedsTest {
 
     @TempDir static Path dir;
 
-    static Stream<String> textsWithLabs() {
-        return Sample.of("texts with labs", 2, Stream.of("workshop", "accidents", "upstream"));
+    static Stream<Named<String>> textsWithLabs() {
+        String file = "tests/compose/src/test/testdata/seeds/%s.txt";
+        return Scenarios.choose(
+                "tutorials",
+                Stream.of("workshop", "accidents", "upstream")
+                        .map(name -> Scenario.in(file.formatted(name), name, name)));
     }
 
     /**
      * The labs publish ports on the host. The texts' own ports may be taken, so others replace
      * them.
      */
-    @ParameterizedTest
+    @ScenarioTest
     @MethodSource("textsWithLabs")
     void onThisMachine(String name) throws IOException {
         Path labs = Files.createDirectories(dir.resolve(name));

@@ -3,11 +3,13 @@ package io.jarnetes.tests.lessons;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.tests.support.Checkout;
-import io.jarnetes.tests.support.Sample;
 import io.jarnetes.tests.support.UpstreamPrograms;
 import io.jarnetes.tests.support.labs.Guide;
 import io.jarnetes.tests.support.labs.Lesson;
 import io.jarnetes.tests.support.labs.LessonShell;
+import io.jarnetes.tests.support.scenarios.Scenario;
+import io.jarnetes.tests.support.scenarios.ScenarioTest;
+import io.jarnetes.tests.support.scenarios.Scenarios;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,15 +18,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Types the commands of a guide into one shell, in the page's order and on the default ports. Their
- * output must match the page. {@code -Dguide=running} selects a page, and {@code -Drewrite=true}
- * replaces the outputs that don't match.
+ * output must match the page. {@code -Drewrite=true} replaces the outputs that don't match.
  */
 @Tag("lessons")
 class GuidePlayTest {
@@ -71,15 +72,17 @@ class GuidePlayTest {
         LessonShell.install(programs);
     }
 
-    static Stream<Guide> guides() {
-        String wanted = System.getProperty("guide");
-        Stream<Guide> all = GuideCoverageTest.GUIDES.stream();
-        return wanted == null
-                ? Sample.of("guides", 1, all)
-                : all.filter(guide -> guide.file().endsWith(wanted + ".md"));
+    static Stream<Named<Guide>> guides() {
+        return Scenarios.choose(
+                "guides", GuideCoverageTest.GUIDES.stream().map(GuidePlayTest::scenario));
     }
 
-    @ParameterizedTest
+    private static Scenario<Guide> scenario(Guide guide) {
+        String path = Checkout.root().relativize(guide.file()).toString();
+        return Scenario.in(path, guide.file().getFileName().toString().replace(".md", ""), guide);
+    }
+
+    @ScenarioTest
     @MethodSource("guides")
     void printsWhatThePageShows(Guide guide, @TempDir Path home) throws IOException {
         Lesson page = Lesson.read(guide.file());

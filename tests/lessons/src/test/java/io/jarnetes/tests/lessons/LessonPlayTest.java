@@ -2,9 +2,10 @@ package io.jarnetes.tests.lessons;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.tests.support.Sample;
 import io.jarnetes.tests.support.labs.Lesson;
 import io.jarnetes.tests.support.labs.LessonShell;
+import io.jarnetes.tests.support.scenarios.ScenarioTest;
+import io.jarnetes.tests.support.scenarios.Scenarios;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -15,16 +16,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs the lessons of {@code docs/labs} without Docker: all commands of a page in one shell, as a
  * reader would type them. Their output must match the page. {@code -Drewrite=true} writes it into
- * the pages of all languages; {@code -Dlesson=02} selects one page.
+ * the pages of all languages.
  */
 @Tag("lessons")
 public class LessonPlayTest {
@@ -49,13 +51,11 @@ public class LessonPlayTest {
         LessonShell.install(home.resolve("bin"));
     }
 
-    static List<Path> pages() throws IOException {
-        return REWRITE
-                ? Lesson.chosen()
-                : Sample.of("lessons without Docker", 8, Lesson.chosen().stream()).toList();
+    static Stream<Named<Path>> pages() throws IOException {
+        return Scenarios.choose("lessons", Lesson.withoutWorkers());
     }
 
-    @ParameterizedTest
+    @ScenarioTest
     @MethodSource("pages")
     void printsWhatThePageShows(Path page) throws IOException {
         Lesson lesson = Lesson.read(page);

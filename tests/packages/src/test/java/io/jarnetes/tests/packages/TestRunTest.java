@@ -146,6 +146,50 @@ class TestRunTest {
     }
 
     @Test
+    void aTestIsFoundByItsName() throws IOException {
+        String tag = "@" + "Tag(\"etcd\")";
+        write("high/src/test/java/a/WholeTest.java", tag);
+        write("low/src/test/java/a/PartTest.java", "    " + tag);
+        assertThat(run("hack/test --list --test WholeTest").output()).isEqualTo("etcd high\n");
+        assertThat(run("hack/test --list --test=PartTest").output())
+                .isEqualTo("etcd low\nunit low\n");
+        assertThat(run("hack/test --list --test middle.ATest").output()).isEqualTo("unit middle\n");
+        assertThat(run("hack/test --test Test").output()).contains("found no test class");
+        assertThat(run("hack/test --test ATest --case a").output())
+                .contains("no scenarios in ATest");
+        assertThat(run("hack/test --resume").output()).contains("there is no run to continue");
+    }
+
+    @Test
+    void onlyTheNamedTestRunsAndATypoFails() throws IOException {
+        test("low", "throw new AssertionError(\"not chosen\");");
+        test("middle", "System.getProperty(\"given\").length();");
+        assertThat(run("hack/test --test middle.ATest#a -Dgiven=1").output())
+                .endsWith("1 passed, 0 failed, 0 skipped\n");
+        Tools.Result typo = run("hack/test --test low.ATest#b");
+        assertThat(typo.output()).contains("no test has run");
+        assertThat(typo.status()).isEqualTo(1);
+    }
+
+    @Test
+    void aCleanCloneKnowsWhatHasChangedSinceTheLastCompleteRun() {
+        Tools.Result result =
+                run(
+                        """
+                        commit() { git add --all; git -c user.name=test -c user.email=test -c commit.gpgsign=false commit -q -m test; }
+                        echo old > cases.txt; commit
+                        mkdir tests/scenarios; git rev-parse HEAD > tests/scenarios/last-complete-run
+                        echo new > cases.txt; commit
+                        touch later; commit
+                        git clone -q . clone; cd clone
+                        top=. logs=target; . hack/lib/test/changes; . hack/lib/test/scenarios
+                        write_changes > /dev/null; cat target/changes/files target/changes/before/cases.txt
+                        """);
+        assertThat(result.output().lines())
+                .containsExactly("cases.txt", "later", "tests/scenarios/last-complete-run", "old");
+    }
+
+    @Test
     void theLastLinesCountTestsAndCasesThatWereLeftOut() throws IOException {
         String module = "[ERROR] Tests run: 10, Failures: 2, Errors: 1, Skipped: 1";
         write(

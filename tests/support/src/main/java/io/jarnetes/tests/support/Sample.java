@@ -1,10 +1,5 @@
 package io.jarnetes.tests.support;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -55,28 +50,15 @@ public final class Sample {
         return new SplittableRandom((seed + "/" + name).hashCode());
     }
 
-    /** {@code hack/test} adds up the lines of this file for its summary. */
     private static void noteLeftOut(String name, int count) {
-        String file = System.getProperty("sample.leftOut");
-        if (file == null) {
-            return;
-        }
-        try {
-            Files.writeString(
-                    Path.of(file),
-                    count + " " + name + "\n",
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.APPEND);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        RunFile.LEFT_OUT.add(count + " " + name);
     }
 
-    private static String seed() {
+    public static String seed() {
         return System.getProperty("sample", FIXED);
     }
 
-    static <T> List<T> of(String seed, String name, int size, List<T> cases) {
+    public static <T> List<T> of(String seed, String name, int size, List<T> cases) {
         if (seed.equals(ALL)) {
             return cases;
         }

@@ -3,7 +3,6 @@ package io.jarnetes.tests.workers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.tests.support.Checkout;
-import io.jarnetes.tests.support.Sample;
 import io.jarnetes.tests.support.Tools;
 import io.jarnetes.tests.support.UpstreamPrograms;
 import io.jarnetes.tests.support.labs.Lesson;
@@ -11,20 +10,22 @@ import io.jarnetes.tests.support.labs.SeedPlayer;
 import io.jarnetes.tests.support.labs.TypedShell;
 import io.jarnetes.tests.support.labs.Varying;
 import io.jarnetes.tests.support.labs.WorkshopPorts;
+import io.jarnetes.tests.support.scenarios.ScenarioTest;
+import io.jarnetes.tests.support.scenarios.Scenarios;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Plays the lessons that run real Pods in the tools' shell, and after each the commands of the
- * seeds that need its cluster. {@code -Dlesson=15} selects one page.
+ * seeds that need its cluster.
  */
 @Tag("workers")
 @ExtendWith(SharedLab.class)
@@ -79,11 +80,11 @@ class WorkerLessonsTest {
             kubectl delete namespace/etcd pod/my-release-etcd-client --ignore-not-found --wait=false
             """;
 
-    static Stream<Path> pages() throws IOException {
-        return Sample.of("lessons with workers", 1, Lesson.chosenWithWorkers().stream());
+    static Stream<Named<Path>> pages() throws IOException {
+        return Scenarios.choose("lessons-with-workers", Lesson.withWorkers());
     }
 
-    @ParameterizedTest
+    @ScenarioTest
     @MethodSource("pages")
     void printsWhatThePageShows(Path page, WorkerLab shared, @TempDir Path folder)
             throws IOException {

@@ -9,6 +9,9 @@ import io.jarnetes.launcher.cli.RegistryCommand;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Sample;
 import io.jarnetes.tests.support.UpstreamPrograms;
+import io.jarnetes.tests.support.scenarios.Scenario;
+import io.jarnetes.tests.support.scenarios.ScenarioTest;
+import io.jarnetes.tests.support.scenarios.Scenarios;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -21,11 +24,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Upstream's programs write, delete and take back objects, in protobuf and encrypted. */
@@ -65,10 +68,9 @@ class ExportTest {
         cluster.close();
     }
 
-    static Stream<String> jobs() {
-        return Sample.of(
-                "recoveries",
-                1,
+    static Stream<Named<String>> jobs() {
+        String files = "tests/kubernetes/src/test/testdata/recovery";
+        Stream<String> jobs =
                 Stream.of(
                         "client",
                         "pipe",
@@ -82,10 +84,11 @@ class ExportTest {
                         "volume-owned",
                         "client-change",
                         "server-change",
-                        "crd"));
+                        "crd");
+        return Scenarios.choose("recoveries", jobs.map(job -> Scenario.in(files, job, job)));
     }
 
-    @ParameterizedTest
+    @ScenarioTest
     @MethodSource("jobs")
     void theOriginalToolWorksAsWithoutTheAccident(String job) throws Exception {
         inBoth(job, "install");

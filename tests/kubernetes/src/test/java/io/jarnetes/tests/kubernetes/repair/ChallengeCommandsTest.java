@@ -4,17 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.JavaCommand;
-import io.jarnetes.tests.support.Sample;
 import io.jarnetes.tests.support.Tools;
+import io.jarnetes.tests.support.scenarios.Scenario;
+import io.jarnetes.tests.support.scenarios.ScenarioTest;
+import io.jarnetes.tests.support.scenarios.Scenarios;
 import io.jarnetes.text.Shell;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A student's commands on a teacher's challenge, from a shell that knows another cluster. */
 @Tag("kubernetes")
@@ -43,32 +47,39 @@ class ChallengeCommandsTest {
 
     @TempDir Path home;
 
-    @TestFactory
-    Stream<DynamicTest> journeys() {
-        return Sample.of(
-                "challenge commands",
-                1,
+    static Stream<Named<Consumer<ChallengeCommandsTest>>> journeys() {
+        return Scenarios.choose(
+                "challenge-commands",
                 Stream.of(
-                        journey("continues after a kill", this::continuesAfterAKill),
-                        journey("starts once and resets", this::startsOnceAndResets),
-                        journey("rebuilds after an interruption", this::rebuilds)));
+                        journey(
+                                "continues after a kill",
+                                ChallengeCommandsTest::continuesAfterAKill),
+                        journey(
+                                "starts once and resets",
+                                ChallengeCommandsTest::startsOnceAndResets),
+                        journey(
+                                "rebuilds after an interruption",
+                                ChallengeCommandsTest::rebuilds)));
     }
 
-    private DynamicTest journey(String name, Runnable steps) {
-        return DynamicTest.dynamicTest(
-                name,
-                () -> {
-                    type("rm -rf mine jarnetes-challenges; mkdir -p mine other");
-                    write("task.md", "# A title\n\nA story.\n");
-                    write("hints.md", "## 1\n\nOne.\n\n## 2\n\nTwo.\n\n## 3\n\nThree.\n");
-                    write("solution.md", "The cause.\n\n```sh\netcdctl del /a\n```\n");
-                    try {
-                        steps.run();
-                        assertThat(home.resolve("other")).isEmptyDirectory();
-                    } finally {
-                        type("challenge stop || true");
-                    }
-                });
+    private static Scenario<Consumer<ChallengeCommandsTest>> journey(
+            String name, Consumer<ChallengeCommandsTest> steps) {
+        return Scenario.in(ChallengeCommandsTest.class, name, steps);
+    }
+
+    @ScenarioTest
+    @MethodSource
+    void journeys(Consumer<ChallengeCommandsTest> steps) throws IOException {
+        type("mkdir -p mine other");
+        write("task.md", "# A title\n\nA story.\n");
+        write("hints.md", "## 1\n\nOne.\n\n## 2\n\nTwo.\n\n## 3\n\nThree.\n");
+        write("solution.md", "The cause.\n\n```sh\netcdctl del /a\n```\n");
+        try {
+            steps.accept(this);
+            assertThat(home.resolve("other")).isEmptyDirectory();
+        } finally {
+            type("challenge stop || true");
+        }
     }
 
     private void continuesAfterAKill() {

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.launcher.up.UpProcess;
 import io.jarnetes.tests.support.Jar;
-import io.jarnetes.tests.support.Sample;
 import io.jarnetes.tests.support.Tools;
+import io.jarnetes.tests.support.scenarios.Scenario;
+import io.jarnetes.tests.support.scenarios.ScenarioTest;
+import io.jarnetes.tests.support.scenarios.Scenarios;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -21,7 +23,6 @@ import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the set-up steps on a real cluster. Each run samples one group of steps. */
@@ -57,18 +58,22 @@ class ChallengeSetupTest {
     @TempDir Path home;
 
     static Stream<Named<ThrowingConsumer<ChallengeSetupTest>>> steps() {
-        return Sample.of(
-                "set-up steps",
-                1,
-                Stream.<Named<ThrowingConsumer<ChallengeSetupTest>>>of(
-                        Named.of("objects", ChallengeSetupTest::objects),
-                        Named.of("webhook", ChallengeSetupTest::webhook),
-                        Named.of("components", ChallengeSetupTest::components),
-                        Named.of("files", ChallengeSetupTest::files),
-                        Named.of("members", ChallengeSetupTest::members)));
+        return Scenarios.choose(
+                "challenge-setup",
+                Stream.of(
+                        scenario("objects", ChallengeSetupTest::objects),
+                        scenario("webhook", ChallengeSetupTest::webhook),
+                        scenario("components", ChallengeSetupTest::components),
+                        scenario("files", ChallengeSetupTest::files),
+                        scenario("members", ChallengeSetupTest::members)));
     }
 
-    @ParameterizedTest
+    private static Scenario<ThrowingConsumer<ChallengeSetupTest>> scenario(
+            String name, ThrowingConsumer<ChallengeSetupTest> steps) {
+        return Scenario.in(ChallengeSetupTest.class, name, steps);
+    }
+
+    @ScenarioTest
     @MethodSource
     void steps(ThrowingConsumer<ChallengeSetupTest> group) throws Throwable {
         write("task.md", "# Mine\n\nRepair it.\n");

@@ -5,45 +5,40 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.launcher.challenge.Catalog;
 import io.jarnetes.launcher.challenge.Example;
 import io.jarnetes.tests.support.JavaCommand;
-import io.jarnetes.tests.support.Sample;
 import io.jarnetes.tests.support.Tools;
+import io.jarnetes.tests.support.scenarios.Scenario;
+import io.jarnetes.tests.support.scenarios.ScenarioTest;
+import io.jarnetes.tests.support.scenarios.Scenarios;
 import io.jarnetes.text.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Runs {@code challenge test} on the built-in challenges, and on some that it must reject. {@code
- * -Dchallenge=REGEX} selects built-in ones by their names.
- */
+/** Runs {@code challenge test} on the built-in challenges, and on some that it must reject. */
 @Tag("kubernetes")
 class ChallengeTrialTest {
 
     @TempDir Path home;
 
-    private record Flaw(String file, String old, String replacement, String printed) {}
+    record Flaw(String name, String file, String old, String replacement, String printed) {}
 
-    static Stream<String> builtIn() {
-        String wanted = System.getProperty("challenge");
-        Stream<String> names = Catalog.names().stream();
-        return wanted == null
-                ? Sample.of("challenges", 1, names)
-                : names.filter(Pattern.compile(wanted).asPredicate());
+    static Stream<Named<String>> builtIn() {
+        return Scenarios.choose(
+                "challenges",
+                Catalog.names().stream()
+                        .map(name -> Scenario.in("challenges/" + name, name, name)));
     }
 
-    @ParameterizedTest
+    @ScenarioTest
     @MethodSource("builtIn")
     void onlyTheSolutionPasses(String name) throws IOException {
         Tools.Result result = test("%s " + name);
@@ -57,41 +52,53 @@ class ChallengeTrialTest {
                         "wrong.md:");
     }
 
-    @TestFactory
-    Stream<DynamicTest> aFlawedChallengeFails() {
+    static Stream<Named<Flaw>> flaws() {
         Stream<Flaw> flaws =
                 Stream.of(
                         new Flaw(
+                                "no fault",
                                 "sign.yaml",
                                 "closed",
                                 "open",
                                 "FAIL  the check fails at the start.*challenge.yaml:4: all goals are met"),
                         new Flaw(
+                                "useless solution",
                                 "solution.md",
                                 "open",
                                 "ajar",
                                 "FAIL  the check passes.*solution.md:2: the commands succeeded.*Not met: The shop is open.*sign patched"),
                         new Flaw(
+                                "failing solution",
                                 "solution.md",
                                 "configmap sign",
                                 "configmap sing",
                                 "FAIL  the check passes.*solution.md:2: .*status 1.*Not met: .*NotFound"),
                         new Flaw(
+                                "wrong repair that works",
                                 "wrong.md",
                                 "sign",
                                 "sign; kubectl create configmap sign --from-literal=state=open",
                                 "FAIL .*wrong.md:1: all goals are met"),
-                        new Flaw("wrong.md", "sign", "sing", "FAIL .*wrong.md:1: .*status 1"),
                         new Flaw(
+                                "failing wrong repair",
+                                "wrong.md",
+                                "sign",
+                                "sing",
+                                "FAIL .*wrong.md:1: .*status 1"),
+                        new Flaw(
+                                "interrupted",
                                 "solution.md",
                                 "kubectl",
                                 "kill $PPID; sleep 1000 #",
                                 "the test was interrupted"));
-        return Sample.of("flawed challenges", 1, flaws)
-                .map(flaw -> DynamicTest.dynamicTest(flaw.printed(), () -> reject(flaw)));
+        return Scenarios.choose(
+                "flawed-challenges",
+                flaws.map(flaw -> Scenario.in(ChallengeTrialTest.class, flaw.name(), flaw)));
     }
 
-    private void reject(Flaw flaw) throws IOException {
+    @ScenarioTest
+    @MethodSource("flaws")
+    void aFlawedChallengeFails(Flaw flaw) throws IOException {
         Example example = new Example().replace(flaw.file(), flaw.old(), flaw.replacement());
         example.files().remove("zh-TW/solution.md");
         Path folder = example.write(home.resolve("my shop"));

@@ -24,9 +24,11 @@ import io.jarnetes.tests.support.Checkout;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Jar;
 import io.jarnetes.tests.support.Permissions;
-import io.jarnetes.tests.support.Sample;
 import io.jarnetes.tests.support.TestPorts;
 import io.jarnetes.tests.support.Tools;
+import io.jarnetes.tests.support.scenarios.Scenario;
+import io.jarnetes.tests.support.scenarios.ScenarioTest;
+import io.jarnetes.tests.support.scenarios.Scenarios;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -140,15 +142,21 @@ class ChecksTest {
     }
 
     static Stream<Named<List<String>>> cases() throws IOException {
-        Stream<Named<List<String>>> all =
+        Stream<Scenario<List<String>>> all =
                 Stream.of(Files.readString(DATA.resolve("checks.txt")).split("\n== ", -1))
                         .skip(1)
                         .map(text -> text.lines().filter(line -> !line.matches("(#.*)?")).toList())
-                        .map(lines -> Named.of(lines.getFirst(), lines.subList(1, lines.size())));
-        return Sample.of("checks of challenges", 1, all);
+                        .map(lines -> scenario(lines.getFirst(), lines.subList(1, lines.size())));
+        return Scenarios.choose("challenge-checks", all);
     }
 
-    @ParameterizedTest
+    private static Scenario<List<String>> scenario(String name, List<String> lines) {
+        String file = Checkout.root().relativize(DATA.resolve("checks.txt")).toString();
+        return new Scenario<>(
+                name, lines, changes -> changes.sections(file, "== (.*)").contains(name));
+    }
+
+    @ScenarioTest
     @MethodSource
     void cases(List<String> lines) throws Exception {
         String port = String.valueOf(TestPorts.take(1).getFirst());

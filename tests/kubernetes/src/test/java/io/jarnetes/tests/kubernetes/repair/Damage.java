@@ -1,8 +1,9 @@
 package io.jarnetes.tests.kubernetes.repair;
 
+import io.jarnetes.tests.support.Checkout;
+import io.jarnetes.tests.support.scenarios.Changes;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,9 +14,11 @@ record Damage(String name, Map<String, String> fields, List<String> commands) {
 
     static final String NOTHING = "nothing";
 
+    private static final String DATA = "tests/kubernetes/src/test/testdata/";
+
     static List<Damage> all() throws IOException {
         List<Damage> all = new ArrayList<>();
-        String text = Files.readString(Path.of("src/test/testdata/damage.txt"));
+        String text = Files.readString(Checkout.path(DATA + "damage.txt"));
         for (String line : text.replaceAll("\\R +", " ").lines().toList()) {
             if (line.startsWith("== ")) {
                 all.add(new Damage(line.substring(3), new HashMap<>(), new ArrayList<>()));
@@ -30,6 +33,12 @@ record Damage(String name, Map<String, String> fields, List<String> commands) {
             }
         }
         return all;
+    }
+
+    boolean isAmong(Changes changes) {
+        String typed = String.join("\n", commands) + "\n" + field("repair") + "\n" + field("check");
+        return changes.sections(DATA + "damage.txt", "== (.*)").contains(name)
+                || changes.touchFunctions(DATA + "damage.sh", typed);
     }
 
     String field(String key) {

@@ -3,7 +3,9 @@ package io.jarnetes.tests.kubernetes.repair;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.kubemodel.Trees;
-import io.jarnetes.tests.support.Sample;
+import io.jarnetes.tests.support.scenarios.Scenario;
+import io.jarnetes.tests.support.scenarios.ScenarioTest;
+import io.jarnetes.tests.support.scenarios.Scenarios;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,18 +14,17 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
 /**
  * Does each kind of damage in {@code damage.txt} to a cluster of its own, and repairs it with the
- * commands that {@code status} prints. {@code -Ddamage=REGEX} selects cases by their names.
+ * commands that {@code status} prints.
  */
 @Tag("kubernetes")
 class DamageTest {
@@ -41,43 +42,49 @@ class DamageTest {
         void play(Lab lab, String oldObjects) throws Exception;
     }
 
-    private record Case(String name, List<String> flags, Steps steps) {}
-
-    @TestFactory
-    Stream<DynamicTest> theCommandsOfStatusRepairIt() throws IOException {
-        List<Damage> all = Damage.all();
-        List<Case> singles = new ArrayList<>();
-        for (Damage damage : all) {
-            singles.add(
-                    new Case(
-                            damage.name() + ", running",
-                            damage.flags(),
-                            (lab, old) -> single(lab, old, damage, false)));
-            singles.add(
-                    new Case(
-                            damage.name() + ", restarted",
-                            damage.flags(),
-                            (lab, old) -> single(lab, old, damage, true)));
+    private record Case(String name, List<Damage> damages, Steps steps) {
+        Scenario<Case> scenario() {
+            return new Scenario<>(
+                    name,
+                    this,
+                    changes -> damages.stream().anyMatch(each -> each.isAmong(changes)));
         }
-        Stream<Case> pairs = IntStream.range(0, PAIRS).mapToObj(seed -> pair(all, seed));
-        Stream<Case> both = Stream.concat(singles.stream(), pairs);
-        String wanted = System.getProperty("damage");
-        Stream<Case> cases =
-                wanted == null
-                        ? Sample.of("damage", 3, both)
-                        : both.filter(each -> Pattern.compile(wanted).matcher(each.name()).find());
-        List<DynamicTest> results = new ArrayList<>();
-        try (ExecutorService threads = Executors.newFixedThreadPool(SIDE_BY_SIDE)) {
-            for (Case each : cases.toList()) {
-                Future<String> result = threads.submit(() -> play(each));
-                results.add(DynamicTest.dynamicTest(each.name(), result::get));
+    }
+
+    static Stream<Named<Future<?>>> startedCases() throws IOException {
+        List<Damage> all = Damage.all();
+        List<Case> cases = new ArrayList<>();
+        for (Damage damage : all) {
+            for (boolean restart : List.of(false, true)) {
+                String name = damage.name() + (restart ? ", restarted" : ", running");
+                cases.add(
+                        new Case(
+                                name,
+                                List.of(damage),
+                                (lab, old) -> single(lab, old, damage, restart)));
             }
         }
-        return results.stream();
+        IntStream.range(0, PAIRS).forEach(seed -> cases.add(pair(all, seed)));
+        ExecutorService threads = Executors.newFixedThreadPool(SIDE_BY_SIDE);
+        List<Named<Future<?>>> started = new ArrayList<>();
+        for (Named<Case> each :
+                Scenarios.choose("damage", cases.stream().map(Case::scenario)).toList()) {
+            started.add(Named.of(each.getName(), threads.submit(() -> play(each.getPayload()))));
+        }
+        return started.stream().onClose(threads::close);
+    }
+
+    @ScenarioTest
+    @MethodSource("startedCases")
+    void theCommandsOfStatusRepairIt(Future<?> result) throws Exception {
+        result.get();
     }
 
     private static String play(Case each) throws IOException {
-        Lab lab = new Lab(home, each.flags());
+        Lab lab =
+                new Lab(
+                        home,
+                        each.damages().stream().flatMap(one -> one.flags().stream()).toList());
         try {
             lab.start();
             lab.connect();
@@ -184,7 +191,7 @@ class DamageTest {
                         .toList();
         return new Case(
                 "pair %d: %s + %s".formatted(seed, two.getFirst().name(), two.getLast().name()),
-                two.stream().flatMap(each -> each.flags().stream()).toList(),
+                two,
                 (lab, _) -> pair(lab, two, seed % 2 == 1));
     }
 

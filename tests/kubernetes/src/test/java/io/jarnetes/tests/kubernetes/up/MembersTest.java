@@ -1,7 +1,6 @@
 package io.jarnetes.tests.kubernetes.up;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.jarnetes.launcher.cli.LogsCommand;
 import io.jarnetes.launcher.cli.SnapshotCommand;
@@ -11,52 +10,50 @@ import io.jarnetes.launcher.directory.MemberFile;
 import io.jarnetes.launcher.snapshot.SnapshotFile;
 import io.jarnetes.os.Folders;
 import io.jarnetes.tests.support.Eventually;
-import io.jarnetes.tests.support.Sample;
+import io.jarnetes.tests.support.scenarios.Scenario;
+import io.jarnetes.tests.support.scenarios.ScenarioTest;
+import io.jarnetes.tests.support.scenarios.Scenarios;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** etcd's runtime reconfiguration under {@code up}. {@code -Dscenario=NAME} chooses one. */
+/** etcd's runtime reconfiguration under {@code up}. */
 @Tag("kubernetes")
 class MembersTest {
 
-    private record Scenario(String name, int members, ThrowingConsumer<MemberLab> steps) {}
+    record Change(String name, int members, ThrowingConsumer<MemberLab> steps) {}
 
-    private static final List<Scenario> SCENARIOS =
+    private static final List<Change> CHANGES =
             List.of(
-                    new Scenario("leader", 3, MembersTest::replaceTheLeader),
-                    new Scenario("crashes", 3, MembersTest::replaceWithCrashes),
-                    new Scenario("lost", 3, MembersTest::loseAFolder),
-                    new Scenario("scale", 1, MembersTest::growAndShrink),
-                    new Scenario("second", 1, MembersTest::addWithoutAQuorum),
-                    new Scenario("learner", 1, MembersTest::promoteWithCrashes),
-                    new Scenario("last", 1, MembersTest::crashWhileTheLeaderOfTwoLeaves),
-                    new Scenario("records", 1, MembersTest::loseTheRecordsAndThenAllData),
-                    new Scenario("typo", 1, MembersTest::loseTheQuorumToATypo));
+                    new Change("leader", 3, MembersTest::replaceTheLeader),
+                    new Change("crashes", 3, MembersTest::replaceWithCrashes),
+                    new Change("lost", 3, MembersTest::loseAFolder),
+                    new Change("scale", 1, MembersTest::growAndShrink),
+                    new Change("second", 1, MembersTest::addWithoutAQuorum),
+                    new Change("learner", 1, MembersTest::promoteWithCrashes),
+                    new Change("last", 1, MembersTest::crashWhileTheLeaderOfTwoLeaves),
+                    new Change("records", 1, MembersTest::loseTheRecordsAndThenAllData),
+                    new Change("typo", 1, MembersTest::loseTheQuorumToATypo));
 
-    @TestFactory
-    Stream<DynamicTest> scenarios(@TempDir Path top) {
-        String chosen = System.getProperty("scenario", ".*");
-        return Sample.of(
-                        "changes of members",
-                        1,
-                        SCENARIOS.stream().filter(each -> each.name().matches(chosen)))
-                .map(scenario ->
-                        dynamicTest(
-                                scenario.name(),
-                                () -> {
-                                    Path home = Files.createDirectory(top.resolve(scenario.name()));
-                                    try (MemberLab lab = new MemberLab(home, scenario.members())) {
-                                        lab.write();
-                                        scenario.steps().accept(lab);
-                                    }
-                                }));
+    static Stream<Named<Change>> changes() {
+        return Scenarios.choose(
+                "members",
+                CHANGES.stream().map(each -> Scenario.in(MembersTest.class, each.name(), each)));
+    }
+
+    @ScenarioTest
+    @MethodSource
+    void changes(Change change, @TempDir Path home) throws Throwable {
+        try (MemberLab lab = new MemberLab(home, change.members())) {
+            lab.write();
+            change.steps().accept(lab);
+        }
     }
 
     private static void replaceTheLeader(MemberLab lab) throws Exception {

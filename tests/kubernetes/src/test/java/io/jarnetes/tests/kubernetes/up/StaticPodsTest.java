@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Jar;
-import io.jarnetes.tests.support.Sample;
 import io.jarnetes.tests.support.TestPorts;
 import io.jarnetes.tests.support.Tools;
+import io.jarnetes.tests.support.scenarios.Scenario;
+import io.jarnetes.tests.support.scenarios.ScenarioTest;
+import io.jarnetes.tests.support.scenarios.Scenarios;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +21,6 @@ import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The exam's exercises on {@code up --static-pods}. The sample chooses one group of them. */
@@ -36,17 +37,21 @@ class StaticPodsTest {
     private Tools tools;
 
     static Stream<Named<ThrowingConsumer<StaticPodsTest>>> exercises() {
-        return Sample.of(
-                "static Pods",
-                1,
-                Stream.<Named<ThrowingConsumer<StaticPodsTest>>>of(
-                        Named.of("mistakes", StaticPodsTest::mistakes),
-                        Named.of("restore", StaticPodsTest::restore),
-                        Named.of("restart", StaticPodsTest::restart),
-                        Named.of("members", StaticPodsTest::members)));
+        return Scenarios.choose(
+                "static-pods",
+                Stream.of(
+                        scenario("mistakes", StaticPodsTest::mistakes),
+                        scenario("restore", StaticPodsTest::restore),
+                        scenario("restart", StaticPodsTest::restart),
+                        scenario("members", StaticPodsTest::members)));
     }
 
-    @ParameterizedTest
+    private static Scenario<ThrowingConsumer<StaticPodsTest>> scenario(
+            String name, ThrowingConsumer<StaticPodsTest> steps) {
+        return Scenario.in(StaticPodsTest.class, name, steps);
+    }
+
+    @ScenarioTest
     @MethodSource
     void exercises(ThrowingConsumer<StaticPodsTest> group) throws Throwable {
         start("--static-pods", "--members=1");

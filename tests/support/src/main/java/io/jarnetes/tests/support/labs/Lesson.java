@@ -1,6 +1,7 @@
 package io.jarnetes.tests.support.labs;
 
 import io.jarnetes.tests.support.Checkout;
+import io.jarnetes.tests.support.scenarios.Scenario;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -62,14 +63,26 @@ public final class Lesson {
         }
     }
 
-    /** The chosen pages that need no worker. */
-    public static List<Path> chosen() throws IOException {
-        return named().stream().filter(page -> !needsWorkers(page)).toList();
+    /** The pages that need no worker. */
+    public static Stream<Scenario<Path>> withoutWorkers() throws IOException {
+        return pages(ENGLISH).stream().filter(page -> !needsWorkers(page)).map(Lesson::scenario);
     }
 
-    /** The chosen pages that run real Pods. */
-    public static List<Path> chosenWithWorkers() throws IOException {
-        return named().stream().filter(Lesson::needsWorkers).toList();
+    /** The pages that run real Pods. */
+    public static Stream<Scenario<Path>> withWorkers() throws IOException {
+        return pages(ENGLISH).stream().filter(Lesson::needsWorkers).map(Lesson::scenario);
+    }
+
+    private static Scenario<Path> scenario(Path page) {
+        String name = page.getFileName().toString().replace(".md", "");
+        return new Scenario<>(
+                name,
+                page,
+                changes ->
+                        changes.touch("docs/labs/" + name + ".md")
+                                || changes.touch("docs/labs/zh-TW/" + name + ".md")
+                                || changes.sections("docs/labs/checks.txt", "\\[(.*)]")
+                                        .contains(name));
     }
 
     private static boolean needsWorkers(Path page) {
@@ -88,14 +101,6 @@ public final class Lesson {
                 .findFirst()
                 .orElseThrow()
                 .substring(cd.length());
-    }
-
-    /** The pages whose names begin with the value of {@code -Dlesson}; all pages without it. */
-    private static List<Path> named() throws IOException {
-        String wanted = System.getProperty("lesson", "");
-        return pages(ENGLISH).stream()
-                .filter(page -> page.getFileName().toString().startsWith(wanted))
-                .toList();
     }
 
     /** Commands and outputs as text, without the parts that differ between runs. */

@@ -1,0 +1,8 @@
+/**
+ * Chooses which scenarios a run plays. A scenario is one whole job of a user on a real cluster,
+ * such as a challenge, a lesson or a repair. Together they take too long for every run.
+ */
+@NullMarked
+package io.jarnetes.tests.support.scenarios;
+
+import org.jspecify.annotations.NullMarked;
