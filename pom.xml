@@ -248,30 +248,29 @@
     <test.withoutVariables>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</test.withoutVariables>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <bcrypt.version>0.10.2</bcrypt.version>
-    <bouncycastle.version>1.86</bouncycastle.version>
-    <cel.version>0.14.0</cel.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
+    <cel.version>0.15.0</cel.version>
     <commonmark.version>0.33.0</commonmark.version>
     <commons-compress.version>1.28.0</commons-compress.version>
-    <dagger.version>2.60.1</dagger.version>
-    <errorprone.version>2.50.0</errorprone.version>
+    <dagger.version>2.61</dagger.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <fabric8.version>8.0.0</fabric8.version>
-    <grpc.version>1.85.1</grpc.version>
-    <grpc.plugin.version>1.83.0</grpc.plugin.version>
-    <guava.version>33.6.0-jre</guava.version>
-    <jackson.version>3.2.4</jackson.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <grpc.version>1.86.0</grpc.version>
+    <guava.version>33.8.0-jre</guava.version>
+    <jackson.version>3.3.1</jackson.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.4</junit.version>
     <kubernetes.java.version>27.0.0</kubernetes.java.version>
-    <netty.version>4.2.18.Final</netty.version>
-    <nimbus.version>10.10</nimbus.version>
-    <protobuf.version>4.36.2</protobuf.version>
-    <re2j.version>1.8</re2j.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <nimbus.version>10.11.1</nimbus.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <re2j.version>1.9</re2j.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <snakeyaml.version>2.6</snakeyaml.version>
-    <tcnative.version>2.0.84.Final</tcnative.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
+    <tcnative.version>2.0.86.Final</tcnative.version>
     <testcontainers.version>2.0.5</testcontainers.version>
   </properties>
 
@@ -531,7 +530,7 @@
       <dependency>
         <groupId>org.snakeyaml</groupId>
         <artifactId>snakeyaml-engine</artifactId>
-        <version>3.1.1</version>
+        <version>3.2</version>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>
@@ -649,7 +648,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
@@ -728,7 +727,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <includes>
