@@ -39,6 +39,9 @@ class ChallengeViewTest {
         }
 
         @Override
+        public void awaitRest() {}
+
+        @Override
         public void revealHints(int count) {
             revealed.accumulateAndGet(count, Math::max);
         }

@@ -83,6 +83,11 @@ public final class ControlClient {
         return GoalLines.read(ask(ControlPort.CHECK));
     }
 
+    /** See {@link ChallengeProbe#awaitRest}. */
+    public void awaitRest() {
+        ask(ControlPort.AWAIT_REST);
+    }
+
     private String ask(String body) {
         CompletableFuture<String> answer =
                 CompletableFuture.supplyAsync(() -> post(body), Thread::startVirtualThread);

@@ -28,6 +28,7 @@ public final class ControlPort implements AutoCloseable {
     public static final String RESTART = "restart";
 
     static final String CHECK = "check";
+    static final String AWAIT_REST = "await-rest";
     static final String FILE = "jarnetes.control";
 
     private final String authorization = "Bearer " + Console.newToken();
@@ -79,7 +80,13 @@ public final class ControlPort implements AutoCloseable {
                         200, ResponseWriter.PLAIN_TEXT, GoalLines.write(challenge.goals()));
                 return;
             }
-            act(words.getFirst(), words.size() == 1 ? List.of("") : words.subList(1, words.size()));
+            if (challenge != null && words.equals(List.of(AWAIT_REST))) {
+                challenge.awaitRest();
+            } else {
+                act(
+                        words.getFirst(),
+                        words.size() == 1 ? List.of("") : words.subList(1, words.size()));
+            }
             response.sendText(200, ResponseWriter.PLAIN_TEXT, "");
         } catch (IllegalArgumentException | UserException e) {
             response.sendText(400, ResponseWriter.PLAIN_TEXT, String.valueOf(e.getMessage()));

@@ -136,7 +136,7 @@ public final class Activities {
     }
 
     /** Waits until {@link #atRest}. */
-    void awaitRest() {
+    public void awaitRest() {
         ProgressTimeout timeout = new ProgressTimeout(limit);
         wakeTasks();
         for (Optional<String> busy = busy(); busy.isPresent(); busy = busy()) {

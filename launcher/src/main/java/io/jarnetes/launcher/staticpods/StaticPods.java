@@ -42,6 +42,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -81,6 +82,7 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
     private final Consumer<String> notices;
     private final ReplacedData data;
     private final StopSignal signal = new StopSignal();
+    private final AtomicLong polls = new AtomicLong();
     private final Map<String, Active> active = new ConcurrentHashMap<>();
 
     /**
@@ -194,8 +196,25 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
 
     /** Starts watching the manifests. Call it once all components have been started. */
     public void watch() {
-        repeat("manifests", POLL_PERIOD, () -> apply(changes()));
+        repeat(
+                "manifests",
+                POLL_PERIOD,
+                () -> {
+                    polls.incrementAndGet();
+                    apply(changes());
+                });
         repeat("probes", PROBE_PERIOD, this::probe);
+    }
+
+    /** Waits until the edits that are on disk now have been applied. */
+    public void awaitEdits() {
+        // Two whole polls must agree, and the start of a third shows that they have ended.
+        long enough = polls.get() + 3;
+        while (polls.get() < enough) {
+            if (!signal.pause(POLL_PERIOD.dividedBy(10))) {
+                return;
+            }
+        }
     }
 
     /** While this is off, an edit restarts nothing, and no manifest is saved as healthy. */

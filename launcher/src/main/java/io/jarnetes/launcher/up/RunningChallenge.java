@@ -12,12 +12,14 @@ import io.jarnetes.launcher.challenge.setup.Stage;
 import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.install.ShellPrograms;
+import io.jarnetes.launcher.reset.Activities;
 import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,9 +27,12 @@ import java.util.concurrent.CompletableFuture;
 /** A challenge inside {@code up}: its set-up, and its checks for the console and for commands. */
 final class RunningChallenge implements ChallengeProbe {
 
+    private static final Duration WORK_LIMIT = Duration.ofSeconds(20);
+
     private final Path dir;
     private final Challenge challenge;
     private final Attempt attempt;
+    private volatile Runnable restWait = () -> {};
 
     RunningChallenge(Path dir) {
         this.dir = dir;
@@ -62,6 +67,7 @@ final class RunningChallenge implements ChallengeProbe {
      */
     boolean open(Stage stage, ReadyWait ready, Instant launched, Progress shown) {
         CompletableFuture<Void> stop = stage.stop();
+        restWait = () -> awaitRest(stage, ready, launched);
         try {
             // The jar or Java may have moved since the last start.
             ShellPrograms.write(ChallengeFiles.programs(dir), ChallengeFiles.PROGRAMS);
@@ -138,6 +144,23 @@ final class RunningChallenge implements ChallengeProbe {
             attempt.recordSolved();
         }
         return goals;
+    }
+
+    @Override
+    public void awaitRest() {
+        restWait.run();
+    }
+
+    private static void awaitRest(Stage stage, ReadyWait ready, Instant launched) {
+        stage.staticPods().awaitEdits();
+        Activities work = new Activities(stage.running(), WORK_LIMIT);
+        try {
+            new Settling(ready, Progress.silent())
+                    .await(launched, stage.stop(), _ -> work.awaitRest());
+        } catch (UserException _) {
+            // A cluster that is broken on purpose may never come to rest. Its goals say what is
+            // wrong.
+        }
     }
 
     @Override

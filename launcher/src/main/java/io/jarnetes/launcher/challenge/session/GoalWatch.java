@@ -26,6 +26,7 @@ final class GoalWatch {
     private static final int MAX_CHANGES = 20;
 
     private final Supplier<List<Verdict>> check;
+    private final Runnable awaitRest;
     private final Runnable pause;
     private final LongSupplier nanos;
     private final UnaryOperator<Duration> stretch;
@@ -33,16 +34,23 @@ final class GoalWatch {
     /** How long the solution took to show its effect. A wrong repair gets that time too. */
     private long delayNanos;
 
-    GoalWatch(Supplier<List<Verdict>> check) {
-        this(check, () -> LockSupport.parkNanos(POLL.toNanos()), System::nanoTime, Load::stretch);
+    GoalWatch(Supplier<List<Verdict>> check, Runnable awaitRest) {
+        this(
+                check,
+                awaitRest,
+                () -> LockSupport.parkNanos(POLL.toNanos()),
+                System::nanoTime,
+                Load::stretch);
     }
 
     GoalWatch(
             Supplier<List<Verdict>> check,
+            Runnable awaitRest,
             Runnable pause,
             LongSupplier nanos,
             UnaryOperator<Duration> stretch) {
         this.check = check;
+        this.awaitRest = awaitRest;
         this.pause = pause;
         this.nanos = nanos;
         this.stretch = stretch;
@@ -65,12 +73,14 @@ final class GoalWatch {
     }
 
     /**
-     * Returns the first result that passes, or the last one when nothing new has shown for a while.
-     * One failure proves nothing, because a healthy cluster fails too while it starts.
+     * Returns the first result that passes, or the last one when the cluster has done its work and
+     * nothing new has shown for a while. Silence alone proves nothing on a slow machine; it only
+     * gives timers their turn, such as the back-off before a restart.
      *
      * @param doubtful accepts results that a start would explain, which must last longer
      */
     List<Verdict> untilSettled(Predicate<List<Verdict>> doubtful) {
+        awaitRest.run();
         // A component that keeps crashing goes through the same results again and again.
         Set<List<Verdict>> seen = new HashSet<>();
         long changed = 0;

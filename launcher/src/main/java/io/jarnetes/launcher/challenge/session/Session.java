@@ -183,6 +183,10 @@ public final class Session {
         UpProcess.kill(dir);
     }
 
+    void awaitRest() {
+        ControlClient.of(dir, invocation, "challenge").awaitRest();
+    }
+
     /**
      * Lets the cluster's process check the goals, and record a success.
      *

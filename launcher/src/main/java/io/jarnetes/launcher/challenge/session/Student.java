@@ -189,7 +189,8 @@ public record Student(Attempts attempts, Screen screen, Invocation invocation) {
         BooleanSupplier timedOut = () -> System.nanoTime() - began >= wait.toNanos();
         Session session = new Session(attempt.dir(), invocation);
         var _ = session.awaitOpen(timedOut);
-        return new GoalWatch(() -> session.check(screen.language())).untilPassed(timedOut);
+        return new GoalWatch(() -> session.check(screen.language()), session::awaitRest)
+                .untilPassed(timedOut);
     }
 
     private void printSolved(Attempt attempt) {

@@ -41,7 +41,7 @@ public final class Trial {
         this.home = home;
         this.dataDir = home.resolve("data");
         this.session = new Session(dataDir, invocation);
-        this.watch = new GoalWatch(this::check);
+        this.watch = new GoalWatch(this::check, session::awaitRest);
     }
 
     /**

@@ -13,6 +13,7 @@ class GoalWatchTest {
 
     private long second;
     private int slowdown = 1;
+    private int busySeconds;
 
     /** Each letter is the reason in one second, and {@code +} passes. The text repeats. */
     private GoalWatch watch(String reasons) {
@@ -21,6 +22,7 @@ class GoalWatchTest {
                     char reason = reasons.charAt((int) second % reasons.length());
                     return List.of(new Verdict(reason == '+', "goal", String.valueOf(reason)));
                 },
+                () -> second += busySeconds,
                 () -> second++,
                 () -> TimeUnit.SECONDS.toNanos(second),
                 quiet -> quiet.multipliedBy(slowdown));
@@ -48,6 +50,13 @@ class GoalWatchTest {
         assertThat(watch.untilPassed(() -> false)).allMatch(Verdict::met);
         second++;
         assertThat(watch.untilSettled(_ -> false)).allMatch(Verdict::met);
+    }
+
+    @Test
+    void silenceDoesNotCountWhileTheClusterWorks() {
+        busySeconds = 60;
+        assertThat(watch("a".repeat(busySeconds) + "+").untilSettled(_ -> false))
+                .allMatch(Verdict::met);
     }
 
     @Test

@@ -47,6 +47,12 @@ public interface ChallengeProbe {
      */
     List<Goal> goals();
 
+    /**
+     * Waits until the cluster has reacted to everything that was done to it, as far as its damage
+     * allows. Work that waits for a timer may still follow.
+     */
+    void awaitRest();
+
     /** Reveals the first {@code count} hints, and never hides one. */
     void revealHints(int count);
 }
