@@ -38,12 +38,16 @@ final class Settling implements Progress {
             List.of(ETCD, API_SERVER, "kube-controller-manager", "kube-scheduler");
 
     private final Set<String> passed = ConcurrentHashMap.newKeySet();
+    private final Map<String, Integer> earlierRestarts = new HashMap<>();
     private final ReadyWait ready;
     private final Progress shown;
 
     Settling(ReadyWait ready, Progress shown) {
         this.ready = ready;
         this.shown = shown;
+        ready.components()
+                .statuses()
+                .forEach(each -> earlierRestarts.put(each.name(), each.restarts()));
     }
 
     /**
@@ -106,7 +110,8 @@ final class Settling implements Progress {
 
     private boolean runs(String name) {
         return ready.components().statuses().stream()
-                .filter(status -> status.name().equals(name) && status.restarts() == 0)
+                .filter(status -> status.name().equals(name))
+                .filter(status -> status.restarts() <= earlierRestarts.getOrDefault(name, 0))
                 .anyMatch(status -> status.state() == ComponentStatus.State.RUNNING);
     }
 
