@@ -33,7 +33,7 @@ class StorageCrashTest {
     @Test
     @Tag("slow")
     void acknowledgedWritesSurviveAFewKills() throws Exception {
-        killWriters(10, 0);
+        killWriters(10, Long.getLong("seed", 0));
     }
 
     @Test
