@@ -182,6 +182,12 @@ public final class UpCommand extends OwnCommand {
             return 0;
         }
         UpOptions options = options(dir, usual(remembered, dir), false);
+        // This comes before --detach, which may stop an earlier process.
+        if (!from.get().isEmpty() && !inLab && OneCluster.hasData(dir)) {
+            throw new UserException(
+                    "--from starts a new cluster, and %s holds one already; choose another --data-dir, leave the flag out, or replace its data with `jarnetes snapshot restore FILE`"
+                            .formatted(dir));
+        }
         if (Detached.isThisProcess()) {
             Platform.current().leaveTerminal();
         } else if (detach.get()) {
@@ -243,11 +249,6 @@ public final class UpCommand extends OwnCommand {
         }
         if (!OneCluster.hasData(dir)) {
             return SavedCluster.open(Path.of(from.get()), invocation);
-        }
-        if (!inLab) {
-            throw new UserException(
-                    "--from starts a new cluster, and %s holds one already; choose another --data-dir, leave the flag out, or replace its data with `jarnetes snapshot restore FILE`"
-                            .formatted(dir));
         }
         // A container's command is the same at every start.
         invocation

@@ -8,8 +8,8 @@ import java.util.List;
 
 /**
  * {@code jarnetes.repair}, which {@code up} writes when it begins to wait for a repair. Its lines
- * are the {@link ProcessId}, and whether that process is detached. Commands change its modification
- * time, to show that somebody looks after the cluster.
+ * are the {@link ProcessId}, and whether a failed {@code --detach} has left that process behind.
+ * Commands change its modification time, to show that somebody looks after the cluster.
  */
 public record RepairFile(Path dir) {
 
@@ -46,7 +46,7 @@ public record RepairFile(Path dir) {
         return file().lastModified();
     }
 
-    /** Whether the directory's holder is a detached {@code up} that has needed a repair. */
+    /** Whether the directory's holder was left behind by a failed {@code up --detach}. */
     public boolean namesDetachedHolder() {
         try {
             List<String> lines = Files.readAllLines(dir.resolve(NAME));

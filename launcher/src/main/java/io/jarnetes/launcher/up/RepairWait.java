@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.up;
 
 import io.jarnetes.base.Invocation;
+import io.jarnetes.base.ServiceManager;
 import io.jarnetes.base.output.Terminal;
 import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.directory.RepairFile;
@@ -37,6 +38,9 @@ public final class RepairWait implements AutoCloseable {
     private volatile String causes = "";
     private volatile boolean fileWritten;
 
+    /** Whether {@code --detach} has reported this process as failed. */
+    private boolean leftBehind;
+
     public RepairWait(Path dir, boolean inLab, Invocation invocation) {
         this.dir = dir;
         this.inLab = inLab;
@@ -53,7 +57,8 @@ public final class RepairWait implements AutoCloseable {
         boolean first = causes.isEmpty();
         causes = newCauses;
         if (first) {
-            fileWritten = file.write(Detached.isThisProcess());
+            leftBehind |= Detached.isThisProcess() && ready == null;
+            fileWritten = file.write(leftBehind);
             deadline = isUnattended() ? new RepairDeadline(file.touched()) : null;
         }
         invocation.out().print(message);
@@ -81,8 +86,12 @@ public final class RepairWait implements AutoCloseable {
         }
     }
 
+    /** Compose and systemd would only start the same damaged cluster again. */
     private boolean isUnattended() {
-        return !inLab && !Detached.isThisProcess() && !Terminal.isInteractive(invocation);
+        return !inLab
+                && !invocation.env().containsKey(ServiceManager.SOCKET_VARIABLE)
+                && !Detached.isThisProcess()
+                && !Terminal.isInteractive(invocation);
     }
 
     private void end() {

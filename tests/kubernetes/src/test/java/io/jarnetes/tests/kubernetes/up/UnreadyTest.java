@@ -15,7 +15,6 @@ import io.jarnetes.launcher.cli.SnapshotCommand;
 import io.jarnetes.launcher.cli.StatusCommand;
 import io.jarnetes.launcher.cli.StopCommand;
 import io.jarnetes.launcher.directory.Remembered;
-import io.jarnetes.os.Folders;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Jar;
 import io.jarnetes.tests.support.TestPorts;
@@ -137,6 +136,9 @@ class UnreadyTest {
         damageDatabase();
         up(1, flags);
         run(new SnapshotCommand(), "restore", "good");
+        assertThat(up(1, "--from=other.db"))
+                .contains("holds one already")
+                .doesNotContain("stopping");
         up(0, flags);
         assertThat(up(1, flags)).contains("in use by a running jarnetes");
 
@@ -145,7 +147,8 @@ class UnreadyTest {
         up(1, flags);
         ProcessHandle left = Remembered.read(data()).process().handle().orElseThrow();
         try {
-            Folders.delete(data());
+            // Unlike a deletion, a move can't collide with a file that the process is writing.
+            Files.move(data(), home.resolve("moved"));
             up(0, flags);
             // A process that nobody has reaped is alive, but has no command.
             Eventually.until(
