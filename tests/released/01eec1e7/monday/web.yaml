@@ -1,0 +1,14 @@
+apiVersion: v1
+kind: Secret
+metadata: {name: web}
+stringData: {password: "${random:password}"}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  replicas: 2
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec: {containers: [{name: nginx, image: nginx}]}

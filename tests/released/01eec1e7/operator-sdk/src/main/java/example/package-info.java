@@ -1,0 +1,2 @@
+/** An operator that keeps a Deployment for each Website. The folder deploy has its manifests. */
+package example;
