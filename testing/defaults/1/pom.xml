@@ -19,7 +19,8 @@
     </dependency>
     <!--
       Fabric8's Jackson fails with older annotations, such as those that Testcontainers brings at
-      this depth. An older Jackson works with newer ones. This must be Fabric8's version.
+      this depth. An older Jackson works with newer ones, so this is the newest version: the one in
+      our Jackson BOM.
     -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

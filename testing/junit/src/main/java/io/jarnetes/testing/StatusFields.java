@@ -16,7 +16,7 @@ final class StatusFields {
             words(
                     """
                     ready running active available healthy ok success successful succeeded complete
-                    completed done deployed synced bound true yes
+                    completed done deployed synced bound provisioned serving listening true yes
                     """);
 
     private static final Set<String> UNFINISHED =

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -200,14 +201,31 @@ class JavaProjectsTest {
                     .hasSameElementsAs(matrix.resolved(own));
             List<String> before = without(ANNOTATIONS, matrix.resolved(own));
             for (String both : List.of(ours + " " + own, own + " " + ours)) {
-                assertThat(without(ANNOTATIONS, matrix.resolved(both)))
+                List<String> after = matrix.resolved(both);
+                assertThat(without(ANNOTATIONS, after))
                         .as(both)
                         .containsAll(before)
                         .filteredOn(each -> !before.contains(each))
                         .isNotEmpty()
                         .allMatch(each -> each.endsWith(":test"));
+                annotations(matrix.resolved(own))
+                        .ifPresent(old -> {
+                            List<String> now = annotations(after).orElseThrow();
+                            assertThat(now.getFirst())
+                                    .as(both)
+                                    .isGreaterThanOrEqualTo(old.getFirst());
+                            assertThat(now.getLast()).as(both).isEqualTo(old.getLast());
+                        });
             }
         }
+    }
+
+    /** The version and scope of Jackson's annotations, the only library that we may raise. */
+    private static Optional<List<String>> annotations(List<String> artifacts) {
+        return artifacts.stream()
+                .filter(each -> each.startsWith(ANNOTATIONS))
+                .map(each -> List.of(each.split(":", -1)).subList(3, 5))
+                .findAny();
     }
 
     private static List<String> without(String prefix, List<String> artifacts) {
