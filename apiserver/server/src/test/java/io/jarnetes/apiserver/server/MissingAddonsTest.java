@@ -61,9 +61,14 @@ class MissingAddonsTest {
     }
 
     private static String discovery(ServedClient client, String command) throws Exception {
+        return warning(client, command, "/apis");
+    }
+
+    private static String warning(ServedClient client, String command, String path)
+            throws Exception {
         Map<String, String> headers =
                 Map.of("Authorization", "Bearer admin", "Kubectl-Command", command);
-        return client.call("GET", "/apis", headers, "").headers().getOrDefault("warning", "");
+        return client.call("GET", path, headers, "").headers().getOrDefault("warning", "");
     }
 
     /** Returns the hint in an error. A warning would fail {@code --warnings-as-errors}. */
@@ -326,6 +331,7 @@ class MissingAddonsTest {
                 assertThat(read(client, GET, path))
                         .as(path)
                         .contains("jarnetes status", "jarnetes logs", "up --static-pods");
+                assertThat(warning(client, "kubectl edit", path)).contains("jarnetes status");
                 assertThat(read(client, "kubectl apply", path)).as(path).isEmpty();
             }
             assertThat(read(client, GET, SYSTEM + "configmaps/coredns")).contains("no CoreDNS");

@@ -7,14 +7,12 @@ import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.errors.ApiStatus;
 import io.jarnetes.apiserver.server.nodes.KubeletConfig;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Gives a hint to a user of kubectl who asks for an object that every kubeadm cluster has, and
  * {@code up} lacks. Exercises begin that way. Like {@link MissingAddons}, this needs {@code
  * --missing-addons}.
- *
- * <p>The hint is a second line of the error. A warning would fail reads that succeed upstream, such
- * as {@code kubectl get --ignore-not-found --warnings-as-errors}.
  */
 record KubeadmObjects(KubeletConfig kubelets) {
 
@@ -26,10 +24,17 @@ record KubeadmObjects(KubeletConfig kubelets) {
     private static final String SEARCHES =
             "kubectl (get|describe|logs|exec|edit|label|taint|drain|cordon|uncordon)";
 
-    /** Returns the error, with a hint if there is one. */
-    ApiException explain(ApiRequest request, ApiException error) {
+    /**
+     * These can succeed after a NotFound, as with {@code --ignore-not-found}. A warning would then
+     * fail {@code --warnings-as-errors}, so their hint is a second line of the error.
+     */
+    private static final String MAY_SUCCEED = "kubectl (get|describe)";
+
+    /** Returns the error, and adds any hint to it or to the warnings. */
+    ApiException explain(ApiRequest request, ApiException error, Consumer<String> warnings) {
         Optional<String> hint = error.is("NotFound") ? hint(request) : Optional.empty();
-        if (hint.isEmpty()) {
+        if (hint.isEmpty() || !isCommand(request, MAY_SUCCEED)) {
+            hint.ifPresent(warnings);
             return error;
         }
         ApiStatus status = error.status();
@@ -39,7 +44,7 @@ record KubeadmObjects(KubeletConfig kubelets) {
     }
 
     private Optional<String> hint(ApiRequest request) {
-        if (!isSearch(request)) {
+        if (!isCommand(request, SEARCHES)) {
             return Optional.empty();
         }
         RequestInfo info = request.info();
@@ -56,9 +61,9 @@ record KubeadmObjects(KubeletConfig kubelets) {
         return name.matches(NETWORK + "(-.*)?") ? network() : Optional.empty();
     }
 
-    private static boolean isSearch(ApiRequest request) {
+    private static boolean isCommand(ApiRequest request, String pattern) {
         String command = request.headers().first("Kubectl-Command");
-        return command != null && command.matches(SEARCHES);
+        return command != null && command.matches(pattern);
     }
 
     private Optional<String> controlPlane() {

@@ -128,8 +128,10 @@ public final class ResourceHandler implements ApiHandler {
         try {
             run(route, request, response, warnings, snapshot, definition);
         } catch (ApiException refused) {
+            ApiException error =
+                    kubeadm == null ? refused : kubeadm.explain(request, refused, warnings);
             warnings.headers().forEach(each -> response.addHeader(each.getKey(), each.getValue()));
-            throw kubeadm == null ? refused : kubeadm.explain(request, refused);
+            throw error;
         }
     }
 
