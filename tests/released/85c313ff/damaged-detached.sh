@@ -20,7 +20,7 @@ jarnetes stop
 
 damage
 exits 1 start
-rm -r jarnetes-data
+retry rm -r jarnetes-data
 start
 . jarnetes-data/jarnetes.env
 prints '' kubectl get configmap precious --ignore-not-found

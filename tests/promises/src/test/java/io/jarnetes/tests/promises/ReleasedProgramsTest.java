@@ -6,19 +6,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.tests.support.Checkout;
 import io.jarnetes.tests.support.TestPorts;
 import io.jarnetes.tests.support.UpstreamPrograms;
+import io.jarnetes.tests.support.scenarios.Scenario;
+import io.jarnetes.tests.support.scenarios.ScenarioTest;
+import io.jarnetes.tests.support.scenarios.Scenarios;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs every program in {@code tests/released}, whose README says what they may rely on. */
@@ -45,12 +47,13 @@ class ReleasedProgramsTest {
         }
     }
 
-    static Stream<String> programs() {
-        return Releases.programs()
-                .filter(Pattern.compile(System.getProperty("case", "")).asPredicate());
+    static Stream<Named<String>> programs() {
+        // Any change can break a promise, so each program always counts as changed.
+        return Scenarios.choose(
+                "released", Releases.programs().map(name -> new Scenario<>(name, name, _ -> true)));
     }
 
-    @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
+    @ScenarioTest
     @MethodSource("programs")
     @Execution(ExecutionMode.CONCURRENT)
     void passes(String program, @TempDir Path dir) throws Exception {
