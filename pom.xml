@@ -253,7 +253,8 @@
     <assertj.version>3.27.7</assertj.version>
     <bcrypt.version>0.10.2</bcrypt.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <cel.version>0.15.0</cel.version>
+    <!-- With 0.15.0, the error for a condition of the wrong type in a ? b : c isn't upstream's. -->
+    <cel.version>0.14.0</cel.version>
     <commonmark.version>0.33.0</commonmark.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <dagger.version>2.61</dagger.version>

@@ -68,10 +68,9 @@ class GoRegexpTest {
                 .hasMessageContaining("expression nests too deeply");
     }
 
-    /** Go finds it; docs/reference/missing.md says so. */
     @Test
-    void neighbouringAlternativesShareTheCaseOfTheirFirstLetter() {
-        assertThat(GoRegexp.compile("A.|[Aa]y").occursIn("ay")).isFalse();
+    void neighbouringAlternativesKeepTheCaseOfTheirFirstLetter() {
+        assertThat(GoRegexp.compile("A.|[Aa]y").occursIn("ay")).isTrue();
     }
 
     /** Go finds all three; docs/reference/missing.md says so. */
