@@ -80,7 +80,7 @@ record CustomReadyCheck(Tree definition, Model model) {
     String awaited(Tree item) {
         return needsCondition(item)
                 ? "the condition Ready=True"
-                : "a status from a controller that shows no error or unfinished work";
+                : "a status from a controller that shows no error, unfinished work or unready replica";
     }
 
     /** Whether the CRD announces a status, but the server prunes all that is written to it. */

@@ -298,8 +298,8 @@ public final class JarnetesCluster implements AutoCloseable {
     }
 
     /**
-     * Waits until an object exists, isn't being deleted, and passes your own rule. While it has no
-     * status, a {@code NullPointerException} from the rule counts as false.
+     * Waits until an object exists, isn't being deleted, and passes your own rule. A {@code
+     * NullPointerException} from the rule counts as false, because the status may be incomplete.
      *
      * @return the object that has passed
      * @throws AssertionError if that takes longer than {@link #PATIENCE}

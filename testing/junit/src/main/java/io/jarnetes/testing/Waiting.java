@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -79,20 +80,22 @@ final class Waiting {
             Predicate<? super T> ready,
             Duration limit) {
         Waiting waiting = new Waiting(client, controllers, item, limit);
+        AtomicReference<String> verdict = new AtomicReference<>("");
         Predicate<Tree> passes =
                 now -> {
+                    verdict.set("It needs to pass your predicate.");
                     try {
                         return ReadyCheck.isAlive(now) && ready.test(waiting.typed(now, item));
                     } catch (NullPointerException e) {
-                        // Nearly every rule reads the status, which a new object doesn't have yet.
-                        if (!now.at("status").text().matches("|\\{}")) {
-                            throw e;
-                        }
+                        // Nearly every rule reads status fields, which the operator may not have
+                        // written yet.
+                        verdict.set("Your predicate threw " + e);
                         return false;
                     }
                 };
+        Function<Tree, String> message = now -> waiting.notReady(now) + "\n  " + verdict.get();
         // With reads only, the rule runs on the caller's thread, and sees all fields.
-        return waiting.typed(waiting.await(passes, true, waiting::notReady), item);
+        return waiting.typed(waiting.await(passes, true, message), item);
     }
 
     @SuppressWarnings("unchecked") // the class of a T

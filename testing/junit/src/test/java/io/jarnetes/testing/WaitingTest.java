@@ -197,7 +197,12 @@ class WaitingTest {
         Predicate<Shop> hasUrl = now -> now.getStatus().url().equals("a");
         assertThatThrownBy(() -> CLUSTER.awaitReady(shop, hasUrl, Duration.ZERO))
                 .hasMessageContaining("it has no status");
+        writeStatus(shop, "{'phase': 'Pending'}");
+        assertThatThrownBy(() -> CLUSTER.awaitReady(shop, hasUrl, Duration.ZERO))
+                .hasMessageContaining("Your predicate threw java.lang.NullPointerException");
         writeStatus(shop, "{'phase': 'Stopped', 'url': 'b'}");
+        assertThatThrownBy(() -> CLUSTER.awaitReady(shop, hasUrl, Duration.ZERO))
+                .hasMessageContaining("It needs to pass your predicate");
         Shop ready =
                 CLUSTER.awaitReady(
                         shop,
