@@ -53,7 +53,8 @@ record MemberRepairs(Evidence seen, ListedMembers list) {
 
     private String cause(MemberAnswers member) {
         // Drop the advice after the semicolon, because the finding has its own commands.
-        String reason = seen.status(member.name()).lastReason().split("; ", 2)[0];
+        // A semicolon inside parentheses is still part of the cause.
+        String reason = seen.status(member.name()).lastReason().split("; (?![^(]*\\))", 2)[0];
         if (reason.contains(SPLIT)) {
             return reason;
         }
