@@ -31,6 +31,9 @@ class ObstacleTest {
     private static final List<String> ANOTHER_UNIX =
             List.of(
                     "-Dos.name=Mac OS X",
+                    // Without Unsafe, Netty looks up malloc with a constant of macOS, which crashes
+                    // Linux's loader.
+                    "--sun-misc-unsafe-memory-access=allow",
                     "-Dio.netty.transport.noNative=true",
                     "-Dio.netty.handler.ssl.noOpenSsl=true");
 
