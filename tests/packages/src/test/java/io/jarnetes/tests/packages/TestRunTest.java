@@ -158,6 +158,7 @@ class TestRunTest {
         assertThat(run("hack/test --test ATest --case a").output())
                 .contains("no scenarios in ATest");
         assertThat(run("hack/test --test ATest --only etcd").output()).contains("have no ATest");
+        assertThat(run("hack/test --test ATest --test PartTest").output()).contains("of one class");
         assertThat(run("hack/test --resume").output()).contains("there is no run to continue");
     }
 
