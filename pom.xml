@@ -263,7 +263,8 @@
     <grpc.version>1.86.0</grpc.version>
     <guava.version>33.8.0-jre</guava.version>
     <jackson.version>3.3.1</jackson.version>
-    <jspecify.version>1.0.1</jspecify.version>
+    <!-- Users of io.jarnetes:testing get this version, so a newer one could replace theirs. -->
+    <jspecify.version>1.0.0</jspecify.version>
     <junit.version>5.14.4</junit.version>
     <kubernetes.java.version>27.0.0</kubernetes.java.version>
     <netty.version>4.2.22.Final</netty.version>
