@@ -55,7 +55,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-          # The choice of scenarios needs the commit of their last complete run.
+          # The choice of scenarios needs the commit in tests/scenarios/tested-commit.
           fetch-depth: 0
       - uses: actions/setup-java@v5
         with:

@@ -174,13 +174,13 @@ class TestRunTest {
     }
 
     @Test
-    void aCleanCloneKnowsWhatHasChangedSinceTheLastCompleteRun() {
+    void aCleanCloneKnowsWhatHasChangedSinceTheTestedCommit() {
         Tools.Result result =
                 run(
                         """
                         commit() { git add --all; git -c user.name=test -c user.email=test -c commit.gpgsign=false commit -q -m test; }
                         echo old > cases.txt; commit
-                        mkdir tests/scenarios; git rev-parse HEAD > tests/scenarios/last-complete-run
+                        mkdir tests/scenarios; git rev-parse HEAD > tests/scenarios/tested-commit
                         echo new > cases.txt; commit
                         touch later; commit
                         git clone -q . clone; cd clone
@@ -188,7 +188,7 @@ class TestRunTest {
                         write_changes > /dev/null; cat target/changes/files target/changes/before/cases.txt
                         """);
         assertThat(result.output().lines())
-                .containsExactly("cases.txt", "later", "tests/scenarios/last-complete-run", "old");
+                .containsExactly("cases.txt", "later", "tests/scenarios/tested-commit", "old");
     }
 
     @Test
