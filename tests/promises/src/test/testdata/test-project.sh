@@ -10,6 +10,8 @@ export XDG_CACHE_HOME=$INSTALLED/caches
 if [[ $PWD == */only-java-17 ]]; then
   # With this variable, the library looks for an installed Java 25 nowhere else.
   export JARNETES_JAVA_HOME=$PWD/no-java-25
+  # hack/test passes this option to its own Maven, but Java 17 refuses it.
+  [ -z "${MAVEN_OPTS:-}" ] || MAVEN_OPTS=${MAVEN_OPTS//--sun-misc-unsafe-memory-access=allow/}
   homes=()
   list_jdks
   for home in "${homes[@]}"; do
