@@ -2,6 +2,8 @@ package io.jarnetes.launcher.timeout;
 
 import io.jarnetes.base.Load;
 import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 
@@ -57,6 +59,25 @@ public final class ProgressTimeout {
             lastProgress = mark;
         }
         return spent >= STEPS;
+    }
+
+    /** Pauses between two tries. Returns false instead if time has run out. */
+    public boolean pause(Duration length) {
+        if (exhausted()) {
+            return false;
+        }
+        LockSupport.parkNanos(length.toNanos());
+        return true;
+    }
+
+    /** Polls until the condition holds. Returns false if time runs out first. */
+    public boolean await(Duration period, BooleanSupplier condition) {
+        while (!condition.getAsBoolean()) {
+            if (!pause(period)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** The time since the wait began, for messages. */
