@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record EtcdAccess(ClientConfig etcd, @Nullable Path encryption) {
 
+    /** The certificate and key in {@code pki} that etcdctl gets from {@code jarnetes env}. */
+    public static final String CLIENT = "etcd/healthcheck-client";
+
     /** The control plane of a data directory is known to run, so we wait longer for it. */
     private static final Duration LOCAL_ANSWER_LIMIT = Duration.ofSeconds(30);
 
@@ -34,26 +37,24 @@ public record EtcdAccess(ClientConfig etcd, @Nullable Path encryption) {
         CommandLines lines = CommandLines.ofLastStart(dir, remembered);
         Path pki = remembered.insecureEtcd() ? null : lines.pki();
         Duration limit = timeout.isZero() ? Load.stretch(LOCAL_ANSWER_LIMIT) : timeout;
-        return new EtcdAccess(
-                config(lines.etcdEndpoints(), pki, "etcd/healthcheck-client", limit),
-                remembered.encryptionConfig());
-    }
-
-    /**
-     * @param pki null if etcd speaks plain HTTP
-     * @param client the name of the certificate and key in {@code pki}
-     */
-    static ClientConfig config(
-            List<String> urls, @Nullable Path pki, String client, Duration limit) {
         Security security =
                 pki == null
                         ? null
-                        : new Security(
-                                pki.resolve(client + ".crt").toString(),
-                                pki.resolve(client + ".key").toString(),
-                                pki.resolve("etcd/ca.crt").toString(),
-                                false,
-                                "");
+                        : security(pki, pki.resolve(CLIENT + ".crt"), pki.resolve(CLIENT + ".key"));
+        return new EtcdAccess(
+                config(lines.etcdEndpoints(), security, limit), remembered.encryptionConfig());
+    }
+
+    public static Security security(Path pki, Path certificate, Path key) {
+        String authority = pki.resolve("etcd/ca.crt").toString();
+        return new Security(certificate.toString(), key.toString(), authority, false, "");
+    }
+
+    /**
+     * @param security null if etcd speaks plain HTTP
+     */
+    public static ClientConfig config(
+            List<String> urls, @Nullable Security security, Duration limit) {
         return new ClientConfig(urls, limit, limit, limit, 0, 0, security, null);
     }
 

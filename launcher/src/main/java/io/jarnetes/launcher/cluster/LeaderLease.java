@@ -20,7 +20,7 @@ public final class LeaderLease {
     private final String identity;
     private volatile @Nullable String firstRenewal;
 
-    LeaderLease(String identity) {
+    public LeaderLease(String identity) {
         this.identity = identity;
     }
 
@@ -55,6 +55,33 @@ public final class LeaderLease {
         if (firstRenewal == null) {
             firstRenewal = lease.renewTime();
         }
+        Instant at = KubeObject.time(lease.renewTime()).orElse(Instant.MIN);
+        return !lease.renewTime().equals(firstRenewal) || !(at.isBefore(from) || at.isAfter(to));
+    }
+
+    /**
+     * Whether our component has renewed the Lease lately, or since the first call. The second test
+     * also works if the clocks differ.
+     *
+     * @param since an earlier renewal doesn't count; {@link Instant#EPOCH} if the start of the
+     *     component isn't known
+     * @param ahead whether the holder's clock may be far ahead, as in a Java test that moves it
+     */
+    public boolean isRenewed(Lease lease, Instant since, Instant now, boolean ahead) {
+        if (!lease.holder().equals(identity)) {
+            return false;
+        }
+        if (firstRenewal == null) {
+            firstRenewal = lease.renewTime();
+        }
+        // A holder gives up after two thirds of the duration.
+        long seconds = lease.durationSeconds() * 2L / 3;
+        Instant lately = now.minusSeconds(seconds);
+        // The start is in the future if the clock was put back.
+        Instant from = since.isAfter(lately) && !since.isAfter(now) ? since : lately;
+        // After a known start, a time in the future can only come from an earlier run.
+        Instant to =
+                !since.equals(Instant.EPOCH) ? now : ahead ? Instant.MAX : now.plusSeconds(seconds);
         Instant at = KubeObject.time(lease.renewTime()).orElse(Instant.MIN);
         return !lease.renewTime().equals(firstRenewal) || !(at.isBefore(from) || at.isAfter(to));
     }

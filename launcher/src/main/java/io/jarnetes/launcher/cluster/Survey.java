@@ -119,7 +119,17 @@ public final class Survey implements AutoCloseable {
     public StoreProbe connect(MemberAnswers member) {
         List<String> urls = List.of(member.member().clientUrl());
         Path keys = options.insecureEtcd() ? null : lines.pki();
-        return new StoreProbe(EtcdAccess.config(urls, keys, "apiserver-etcd-client", limit), limit);
+        return new StoreProbe(
+                EtcdAccess.config(
+                        urls,
+                        keys == null
+                                ? null
+                                : EtcdAccess.security(
+                                        keys,
+                                        keys.resolve("apiserver-etcd-client.crt"),
+                                        keys.resolve("apiserver-etcd-client.key")),
+                        limit),
+                limit);
     }
 
     /** The Nodes by name; empty if they can't be listed. */

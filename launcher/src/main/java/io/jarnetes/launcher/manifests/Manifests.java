@@ -195,8 +195,8 @@ public record Manifests(Path dir) {
     }
 
     /**
-     * Copies --leader-elect and --controllers from the manifests into the options, so that health
-     * checks know which Leases and ServiceAccounts to expect.
+     * Copies --leader-elect, --controllers and --etcd-prefix from the manifests into the options,
+     * so that checks know which Leases, ServiceAccounts and keys to expect.
      */
     public static UpOptions followed(UpOptions options) {
         Manifests all = of(options.dataDir()).orElse(null);
@@ -204,7 +204,7 @@ public record Manifests(Path dir) {
             return options;
         }
         Map<String, List<String>> args = new HashMap<>(options.components().args());
-        for (String name : List.of("kube-controller-manager", "kube-scheduler")) {
+        for (String name : List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler")) {
             all.known(name)
                     .ifPresent(manifest ->
                             args.put(
@@ -212,7 +212,7 @@ public record Manifests(Path dir) {
                                     manifest.args().stream()
                                             .filter(word ->
                                                     word.matches(
-                                                            "--(leader-elect|controllers)(=.*)?"))
+                                                            "--(leader-elect|controllers|etcd-prefix)(=.*)?"))
                                             .toList()));
         }
         return options.withComponents(

@@ -97,6 +97,11 @@ public final class Client implements AutoCloseable {
         }
     }
 
+    /** Whether a member can be reached now. A call would wait for one that is down. */
+    public boolean connect(Deadline deadline) {
+        return connections.connect(deadline);
+    }
+
     /**
      * Makes a call and waits for the response. Retries where that can't do harm.
      *

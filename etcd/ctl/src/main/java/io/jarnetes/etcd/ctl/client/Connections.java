@@ -67,6 +67,12 @@ final class Connections implements AutoCloseable {
         }
     }
 
+    /** Tries each member once, where {@link #next} would try until the deadline. */
+    boolean connect(Deadline deadline) {
+        return current() != null
+                || endpoints.stream().anyMatch(each -> dial(each, deadline) != null);
+    }
+
     private synchronized @Nullable BlockingConnection current() {
         open.removeIf(connection -> !connection.isOpen());
         return open.isEmpty() ? null : open.get(turn++ % open.size());
@@ -120,6 +126,9 @@ final class Connections implements AutoCloseable {
     }
 
     private synchronized void rest(Duration pause, Deadline deadline) {
+        if (closed) {
+            throw new RpcException(Code.CANCELED, "context canceled");
+        }
         long end = System.nanoTime() + Math.min(pause.toNanos(), deadline.leftNanos());
         while (open.isEmpty() && System.nanoTime() - end < 0) {
             await(Math.max(1, end - System.nanoTime()), deadline);

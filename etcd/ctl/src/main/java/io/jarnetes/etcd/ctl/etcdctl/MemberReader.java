@@ -12,24 +12,38 @@ import io.jarnetes.etcd.ctl.etcdctl.session.Methods;
 import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.etcd.ctl.text.Bytes;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthStatusRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.AuthenticateRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.AuthenticateResponse;
+import io.jarnetes.etcd.proto.etcdserverpb.Compare;
+import io.jarnetes.etcd.proto.etcdserverpb.DeleteRangeRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.HashKVRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.HashKVResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.MemberListRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.MoveLeaderRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.PutRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeResponse;
+import io.jarnetes.etcd.proto.etcdserverpb.RequestOp;
 import io.jarnetes.etcd.proto.etcdserverpb.StatusRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.StatusResponse;
+import io.jarnetes.etcd.proto.etcdserverpb.TxnRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.TxnResponse;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Asks one member what it knows itself, which needs no quorum, for programs other than etcdctl. All
+ * Calls one member, for programs other than etcdctl. Reads need no quorum, unless they say so. All
  * methods throw {@link ClientException} with the member's error.
  */
 public final class MemberReader implements AutoCloseable {
     private static final int PAGE_KEYS = 64;
+    private static final ByteString NUL = ByteString.copyFrom(new byte[1]);
 
     private final Client client;
     private final Duration timeout;
@@ -37,6 +51,7 @@ public final class MemberReader implements AutoCloseable {
     /**
      * @param leader 0 for none
      * @param errors alarms, and the lack of a leader
+     * @param quotaBytes 0 before etcd 3.6
      */
     public record Status(
             long id,
@@ -46,12 +61,34 @@ public final class MemberReader implements AutoCloseable {
             long applied,
             long revision,
             long databaseBytes,
-            List<String> errors) {}
+            List<String> errors,
+            long clusterId,
+            String version,
+            boolean learner,
+            long quotaBytes) {}
 
     /**
      * @param name empty until the member has started
      */
-    public record Listed(long id, String name, List<String> clientUrls, boolean learner) {}
+    public record Listed(
+            long id,
+            String name,
+            List<String> clientUrls,
+            boolean learner,
+            List<String> peerUrls) {}
+
+    /** The hash of all revisions after a compaction. */
+    public record Hash(long compacted, int hash) {}
+
+    /**
+     * @param revision that of the key's last change
+     * @param bytes the size that it has in the database
+     */
+    public record Stored(byte[] key, byte[] value, long revision, int bytes) {
+        public String name() {
+            return new String(key, StandardCharsets.UTF_8);
+        }
+    }
 
     /**
      * @param timeout for each answer
@@ -64,6 +101,11 @@ public final class MemberReader implements AutoCloseable {
                         new ClientLog(OutputStream.nullOutputStream(), false, ""));
     }
 
+    /** See {@link Client#connect}. */
+    public boolean connect() {
+        return client.connect(Deadline.forServer(timeout));
+    }
+
     public Status status() {
         StatusResponse answer = call(Methods.status(), StatusRequest.getDefaultInstance());
         return new Status(
@@ -74,7 +116,11 @@ public final class MemberReader implements AutoCloseable {
                 answer.getRaftAppliedIndex(),
                 answer.getHeader().getRevision(),
                 answer.getDbSize(),
-                answer.getErrorsList());
+                answer.getErrorsList(),
+                answer.getHeader().getClusterId(),
+                answer.getVersion(),
+                answer.getIsLearner(),
+                answer.getDbSizeQuota());
     }
 
     public List<Listed> members() {
@@ -82,7 +128,12 @@ public final class MemberReader implements AutoCloseable {
                 .getMembersList()
                 .stream()
                 .map(m ->
-                        new Listed(m.getID(), m.getName(), m.getClientURLsList(), m.getIsLearner()))
+                        new Listed(
+                                m.getID(),
+                                m.getName(),
+                                m.getClientURLsList(),
+                                m.getIsLearner(),
+                                m.getPeerURLsList()))
                 .toList();
     }
 
@@ -112,6 +163,11 @@ public final class MemberReader implements AutoCloseable {
 
     /** Passes on each key with this prefix and its value, and returns their number. */
     public long forEach(String prefix, BiConsumer<String, byte[]> each) {
+        return scan(prefix, stored -> each.accept(stored.name(), stored.value()));
+    }
+
+    /** Like {@link #forEach}, with more about each key. */
+    public long scan(String prefix, Consumer<Stored> each) {
         KeyRange keys = KeyRange.prefix(Bytes.of(prefix));
         RangeRequest.Builder request =
                 RangeRequest.newBuilder()
@@ -123,8 +179,13 @@ public final class MemberReader implements AutoCloseable {
         do {
             page = range(request);
             for (var stored : page.getKvsList()) {
-                each.accept(stored.getKey().toStringUtf8(), stored.getValue().toByteArray());
-                request.setKey(stored.getKey().concat(ByteString.copyFrom(new byte[1])));
+                each.accept(
+                        new Stored(
+                                stored.getKey().toByteArray(),
+                                stored.getValue().toByteArray(),
+                                stored.getModRevision(),
+                                stored.getSerializedSize()));
+                request.setKey(stored.getKey().concat(NUL));
                 count++;
             }
         } while (page.getMore());
@@ -133,6 +194,62 @@ public final class MemberReader implements AutoCloseable {
 
     private RangeResponse range(RangeRequest.Builder request) {
         return call(Methods.range(), request.setSerializable(true).build());
+    }
+
+    public Hash hash(long revision) {
+        HashKVResponse answer =
+                call(
+                        Method.read("Maintenance/HashKV", HashKVResponse.parser()),
+                        HashKVRequest.newBuilder().setRevision(revision).build());
+        return new Hash(answer.getCompactRevision(), answer.getHash());
+    }
+
+    /** Makes one linearizable read, which needs a quorum. It isn't repeated after a failure. */
+    public void checkQuorum() {
+        call(
+                Method.write("KV/Range", RangeResponse.parser()),
+                RangeRequest.newBuilder().setKey(NUL).build());
+    }
+
+    /**
+     * Logs in without a name, which always fails. The error tells whether authentication is on.
+     * Unlike {@link #isAuthEnabled}, this adds nothing to the Raft log.
+     */
+    public void tryLogin() {
+        call(
+                Method.write("Auth/Authenticate", AuthenticateResponse.parser()),
+                AuthenticateRequest.getDefaultInstance());
+    }
+
+    /** Fails unless this client may read and write the key. Changes nothing, but needs a quorum. */
+    public void checkAccess(String name) {
+        ByteString key = ByteString.copyFromUtf8(name);
+        range(RangeRequest.newBuilder().setKey(key));
+        // etcd checks the permissions of both branches, and no key has a negative version.
+        writeIf(
+                Compare.newBuilder().setKey(key).setVersion(-1),
+                RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(key)));
+    }
+
+    /** Gives a key another value, or deletes it for null, unless it has changed meanwhile. */
+    public void replace(Stored old, byte @Nullable [] value) {
+        ByteString key = ByteString.copyFrom(old.key());
+        RequestOp.Builder write = RequestOp.newBuilder();
+        if (value == null) {
+            write.setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key));
+        } else {
+            ByteString bytes = ByteString.copyFrom(value);
+            write.setRequestPut(
+                    PutRequest.newBuilder().setKey(key).setValue(bytes).setIgnoreLease(true));
+        }
+        Compare.Builder unchanged = Compare.newBuilder().setKey(key).setModRevision(old.revision());
+        writeIf(unchanged.setTarget(Compare.CompareTarget.MOD), write);
+    }
+
+    private void writeIf(Compare.Builder condition, RequestOp.Builder write) {
+        call(
+                Method.write("KV/Txn", TxnResponse.parser()),
+                TxnRequest.newBuilder().addCompare(condition).addSuccess(write).build());
     }
 
     /** Needs a quorum. */
