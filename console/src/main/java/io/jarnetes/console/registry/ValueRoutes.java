@@ -23,7 +23,6 @@ import io.jarnetes.inspect.values.Masks;
 import io.jarnetes.inspect.values.Ref;
 import io.jarnetes.inspect.values.Value;
 import io.jarnetes.inspect.values.ValueText;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -229,13 +228,7 @@ public record ValueRoutes(
     private long deletion(String key, long revision) {
         if (store instanceof SalvagedStore salvaged) {
             // The deletion may be much older than the journal.
-            List<Pair> found = new ArrayList<>();
-            salvaged.deletions(key, revision, found::add);
-            return found.stream()
-                    .filter(pair -> pair.key().equals(key))
-                    .mapToLong(Pair::revision)
-                    .findAny()
-                    .orElse(0);
+            return salvaged.deletion(key, revision);
         }
         KeyChange last = mirror.lastChange(key, revision);
         return last != null && last.after().deleted() ? last.after().revision() : 0;

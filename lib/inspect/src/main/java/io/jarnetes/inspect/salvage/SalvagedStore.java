@@ -184,6 +184,13 @@ public final class SalvagedStore implements StoreReader {
         }
     }
 
+    /** When a key that is gone at this revision was deleted; 0 if that isn't known. */
+    public long deletion(String name, long revision) {
+        int key = find(name);
+        int row = key < 0 ? Rows.NONE : timeline.at(key, resolve(revision));
+        return row == Rows.NONE || isValue(row) ? 0 : rows.revision(row);
+    }
+
     /** Passes on the deletion of each key that is gone at this revision and has an older value. */
     public void deletions(String prefix, long revision, Consumer<Pair> taker) {
         lastWrites(prefix, "", revision)
