@@ -3,6 +3,7 @@ package io.jarnetes.launcher.challenge.goals;
 import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.schema.ResourceTable;
 import io.jarnetes.apiserver.schema.VersionOrder;
+import io.jarnetes.inspect.values.RegistryNames;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -25,16 +25,12 @@ final class Kinds {
     static final Kinds BUILT_IN =
             new Kinds(ResourceTable.builtIn().all().stream().map(Kinds::builtIn).toList());
 
-    private record Kind(Resource resource, String singular, List<String> shortNames) {
+    private record Kind(Resource resource, List<String> aliases) {
 
         boolean hasName(String name) {
             String[] parts = name.toLowerCase(Locale.ROOT).split("\\.", 2);
-            boolean named =
-                    Stream.of(resource.plural(), resource.kind(), singular)
-                                    .anyMatch(parts[0]::equalsIgnoreCase)
-                            || shortNames.contains(parts[0]);
             // kubectl also takes the beginning of a group, as in "roles.rbac".
-            return named
+            return aliases.contains(parts[0])
                     && (parts.length == 1
                             || (resource.group() + ".").startsWith(parts[1] + ".")
                             || parts[1].equals(resource.version() + "." + resource.group()));
@@ -56,8 +52,7 @@ final class Kinds {
                         type.plural(),
                         type.kind(),
                         type.namespaced()),
-                type.singular(),
-                type.shortNames());
+                RegistryNames.aliases(type));
     }
 
     /** The built-in kinds, and those of these CRDs. */
@@ -82,8 +77,7 @@ final class Kinds {
                         Trees.text(names, "plural"),
                         Trees.text(names, "kind"),
                         Trees.text(spec, "scope").equals("Namespaced")),
-                Trees.text(names, "singular"),
-                Trees.texts(names, "shortNames"));
+                RegistryNames.aliases(spec));
     }
 
     /** Whether a name ends with a group that a CRD could have. */

@@ -2,6 +2,7 @@ package io.jarnetes.inspect.values;
 
 import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.schema.ResourceTable;
+import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -79,16 +80,28 @@ public final class RegistryNames {
                         each.storagePrefix(),
                         new Type(
                                 each.plural(),
-                                aliases(
-                                        each.plural(),
-                                        each.singular(),
-                                        each.group(),
-                                        each.shortNames()),
+                                aliases(each),
                                 each.namespaced(),
                                 root + each.storagePrefix() + "/"));
             }
         }
         types.addAll(byPrefix.values());
+    }
+
+    /** The names that kubectl takes for a built-in resource, in lower case. */
+    public static List<String> aliases(ResourceDefinition type) {
+        return aliases(type.plural(), type.singular(), type.group(), type.shortNames());
+    }
+
+    /** The names that kubectl takes for the resource of a CRD's {@code spec}, in lower case. */
+    public static List<String> aliases(JsonNode spec) {
+        JsonNode names = spec.path("names");
+        String group = Trees.text(spec, "group");
+        String kind = Trees.text(names, "kind").toLowerCase(Locale.ROOT);
+        List<String> others = new ArrayList<>(Trees.texts(names, "shortNames"));
+        others.addAll(List.of(kind, kind + "." + group));
+        return aliases(
+                Trees.text(names, "plural"), names.path("singular").asString(kind), group, others);
     }
 
     private static List<String> aliases(
@@ -154,16 +167,11 @@ public final class RegistryNames {
     }
 
     private Type custom(JsonNode spec) {
-        JsonNode names = spec.path("names");
-        String plural = names.path("plural").asString("");
-        String group = spec.path("group").asString("");
-        List<String> shortNames = new ArrayList<>();
-        names.path("shortNames").forEach(each -> shortNames.add(each.asString("")));
-        String kind = names.path("kind").asString("").toLowerCase(Locale.ROOT);
-        shortNames.addAll(List.of(kind, kind + "." + group));
+        String plural = Trees.text(spec, "names", "plural");
+        String group = Trees.text(spec, "group");
         return new Type(
                 plural + "." + group,
-                aliases(plural, names.path("singular").asString(kind), group, shortNames),
+                aliases(spec),
                 spec.path("scope").asString("").equals("Namespaced"),
                 root + group + "/" + plural + "/");
     }
