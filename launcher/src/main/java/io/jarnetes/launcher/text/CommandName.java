@@ -20,15 +20,13 @@ public record CommandName(String text) {
     private static final String USUAL = "jarnetes";
     private static final String JAVA = "java -jar ";
 
-    /**
-     * The places in a text where a command begins: in backticks, after "Usage: ", or indented in a
-     * usage text.
-     */
-    private static final Pattern PLACE =
-            Pattern.compile(
-                    "(?m)(?<=`|Usage: |^ {2}|^ {2}eval \"\\$\\(|--physical \"\\$\\()"
-                            + USUAL
-                            + "(?= )");
+    /** The code in a message: in backticks, after "Usage: ", or indented without a label. */
+    private static final Pattern CODE =
+            Pattern.compile("(?m)(?<=`|Usage: |^ {2})(?!\\w+:)[^\\s`][^`\\n]*");
+
+    /** The places in a line of code where a shell runs our program. */
+    private static final Pattern CALL =
+            Pattern.compile("(^ *|\\$ |\\$\\(|[;&|] |\\b(?:until|do|then) )" + USUAL + "(?= )");
 
     public static CommandName of(Map<String, String> env) {
         String name = env.getOrDefault(VARIABLE, "");
@@ -73,6 +71,12 @@ public record CommandName(String text) {
 
     /** Puts this name into every command that a message or help text shows. */
     public String in(String message) {
-        return PLACE.matcher(message).replaceAll(Matcher.quoteReplacement(text));
+        return CODE.matcher(message)
+                .replaceAll(code -> Matcher.quoteReplacement(inCode(code.group())));
+    }
+
+    /** Puts this name into a line of a shell script. */
+    public String inCode(String line) {
+        return CALL.matcher(line).replaceAll("$1" + Matcher.quoteReplacement(text));
     }
 }

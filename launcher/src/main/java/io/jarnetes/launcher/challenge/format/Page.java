@@ -4,28 +4,38 @@ import io.jarnetes.console.lessons.Language;
 import io.jarnetes.launcher.text.UserException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.commonmark.node.FencedCodeBlock;
+import org.commonmark.node.Heading;
+import org.commonmark.node.Node;
+import org.commonmark.parser.IncludeSourceSpans;
+import org.commonmark.parser.Parser;
 
 /** One of a challenge's Markdown files. Only its headings and code fences have a meaning. */
 public final class Page {
 
     public static final int HINTS = 3;
 
-    /** The groups are the margin, the fence and the language. */
-    public static final Pattern FENCE =
-            Pattern.compile("([ \\t]*+)(`{3,}+|~{3,}+)\\s*+([^\\s`]*+)[^`]*");
+    private static final Parser BLOCKS =
+            Parser.builder()
+                    .enabledBlockTypes(Set.of(Heading.class, FencedCodeBlock.class))
+                    .includeSourceSpans(IncludeSourceSpans.BLOCKS)
+                    .inlineParserFactory(_ -> (_, _) -> {})
+                    .build();
 
-    private static final Pattern SHELL = Pattern.compile("(?i)sh|bash|zsh|shell");
-    private static final Pattern TITLE = Pattern.compile(" {0,3}#[ \\t]++(.+)");
-    private static final Pattern SECTION = Pattern.compile(" {0,3}##([ \\t].*)?");
+    private static final Pattern SHELL = Pattern.compile("(?i)(sh|bash|zsh|shell)(\\s.*)?");
 
     private final Folder folder;
     private final String file;
     private final List<String> lines;
+    private final Map<Integer, Node> blocks;
 
     /** The indexes of the lines that begin a section. */
     private final List<Integer> sections = new ArrayList<>();
@@ -37,13 +47,13 @@ public final class Page {
         this.folder = folder;
         this.file = folder.has(language.folder() + name) ? language.folder() + name : name;
         this.lines = folder.text(file).lines().toList();
-        int at = 0;
-        while (at < lines.size()) {
-            if (SECTION.matcher(lines.get(at)).matches()) {
+        this.blocks = blocks(lines);
+        for (int at = 0; at < lines.size(); at++) {
+            if (blocks.get(at) instanceof FencedCodeBlock block) {
+                readScript(at, block);
+            } else if (isHeading(at, 2)) {
                 sections.add(at);
             }
-            Matcher fence = FENCE.matcher(lines.get(at));
-            at = fence.matches() ? readBlock(at, fence) : at + 1;
         }
     }
 
@@ -54,26 +64,50 @@ public final class Page {
                 part.apply(new Page(folder, name, Language.CHINESE)));
     }
 
-    /** Returns the index of the line after the block. */
-    private int readBlock(int start, Matcher opening) {
-        int indent = opening.group(1).length();
-        StringBuilder code = new StringBuilder();
-        for (int at = start + 1; at < lines.size(); at++) {
-            String line = lines.get(at);
-            Matcher fence = FENCE.matcher(line);
-            if (fence.matches() && fence.group(2).startsWith(opening.group(2))) {
-                if (!fence.group(3).isEmpty()) {
-                    break;
-                }
-                if (SHELL.matcher(opening.group(3)).matches()) {
-                    scripts.add(new Script(folder.where(file, start + 1), code.toString()));
-                }
-                return at + 1;
-            }
-            int blanks = line.length() - line.stripLeading().length();
-            code.append(line.substring(Math.min(indent, blanks))).append('\n');
+    /**
+     * Headings, code and paragraphs, by the index of their first line. Indentation is ignored, so
+     * that a here-document in a list doesn't end its block.
+     */
+    public static Map<Integer, Node> blocks(List<String> lines) {
+        Node page =
+                BLOCKS.parse(lines.stream().map(String::strip).collect(Collectors.joining("\n")));
+        return Stream.iterate(page.getFirstChild(), Objects::nonNull, Node::getNext)
+                .collect(
+                        Collectors.toMap(
+                                block -> block.getSourceSpans().getFirst().getLineIndex(),
+                                block -> block));
+    }
+
+    /** The lines between a block's fences, without the margin of the first fence. */
+    public static List<String> code(List<String> lines, int start, FencedCodeBlock block) {
+        return lines.subList(start + 1, lines.size()).stream()
+                .limit(block.getLiteral().lines().count())
+                .map(line -> line.substring(Math.min(margin(line), margin(lines.get(start)))))
+                .toList();
+    }
+
+    private static int margin(String line) {
+        return line.length() - line.stripLeading().length();
+    }
+
+    private void readScript(int start, FencedCodeBlock block) {
+        // A block without its own end reaches to the end of the next one.
+        String fence = block.getFenceCharacter().repeat(block.getOpeningFenceLength());
+        if (block.getClosingFenceLength() == null
+                || block.getLiteral().lines().anyMatch(line -> line.startsWith(fence))) {
+            throw mistake(start, "this code block is not closed");
         }
-        throw mistake(start, "this code block is not closed");
+        if (SHELL.matcher(block.getInfo()).matches()) {
+            String commands = String.join("\n", code(lines, start, block)) + "\n";
+            scripts.add(new Script(folder.where(file, start + 1), commands));
+        }
+    }
+
+    /** Underlined text doesn't count, nor does a comment in indented code. */
+    private boolean isHeading(int at, int level) {
+        return blocks.get(at) instanceof Heading heading
+                && heading.getLevel() == level
+                && lines.get(at).matches(" {0,3}#.*");
     }
 
     public String text() {
@@ -82,12 +116,12 @@ public final class Page {
 
     /** The heading in the first line. */
     public String title() {
-        Matcher title = TITLE.matcher(text().lines().findFirst().orElse(""));
-        if (!title.matches()) {
+        String title = isHeading(firstLine(), 1) ? lines.get(firstLine()).strip().substring(1) : "";
+        if (title.isEmpty()) {
             throw mistake(
                     firstLine(), "the first line must be a title, such as \"# Monday morning\"");
         }
-        return title.group(1).strip();
+        return title.strip();
     }
 
     /** The text below the title. */
@@ -105,7 +139,7 @@ public final class Page {
                             + sections.size());
         }
         for (int at = 0; at < sections.getFirst(); at++) {
-            if (!lines.get(at).isBlank() && !TITLE.matcher(lines.get(at)).matches()) {
+            if (!lines.get(at).isBlank() && !isHeading(at, 1)) {
                 throw mistake(at, "nobody would see this text: move it into a hint");
             }
         }

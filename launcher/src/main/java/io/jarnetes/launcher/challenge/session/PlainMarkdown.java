@@ -1,41 +1,59 @@
 package io.jarnetes.launcher.challenge.session;
 
 import io.jarnetes.launcher.challenge.format.Page;
+import io.jarnetes.launcher.text.CommandName;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.commonmark.node.Code;
+import org.commonmark.node.Emphasis;
+import org.commonmark.node.FencedCodeBlock;
+import org.commonmark.node.Heading;
+import org.commonmark.node.Link;
+import org.commonmark.node.Node;
+import org.commonmark.node.Paragraph;
+import org.commonmark.node.StrongEmphasis;
+import org.commonmark.parser.IncludeSourceSpans;
+import org.commonmark.parser.Parser;
 
 /**
  * Turns Markdown into text for a terminal. Code is never wrapped, so that it can be copied.
  *
  * @param program what the student types for {@code jarnetes}
  */
-record PlainMarkdown(String program, int width) {
+record PlainMarkdown(CommandName program, int width) {
 
-    private static final Pattern PROGRAM =
-            Pattern.compile("(^ *|\\$ |\\$\\(|[;&|] |\\b(?:until|do|then) )jarnetes(?= )");
-    private static final Pattern INLINE =
-            Pattern.compile("`([^`]++)`|\\*\\*([^*]++)\\*\\*|\\[([^\\[\\]]++)]\\(([^() ]++)\\)");
+    private static final int MAX_NESTING = 32;
+    private static final Parser INLINE =
+            Parser.builder()
+                    .enabledBlockTypes(Set.of(Heading.class))
+                    .includeSourceSpans(IncludeSourceSpans.BLOCKS_AND_INLINES)
+                    .maxInlineNesting(MAX_NESTING)
+                    .build();
     private static final Pattern WORD = Pattern.compile(" *+(?:`[^`]*+`|[^ ])++");
 
     String render(String markdown) {
         List<String> out = new ArrayList<>();
-        Iterator<String> lines = markdown.strip().lines().iterator();
-        while (lines.hasNext()) {
-            String line = lines.next();
-            Matcher fence = Page.FENCE.matcher(line);
-            if (fence.matches()) {
+        List<String> lines = markdown.strip().lines().toList();
+        Map<Integer, Node> blocks = Page.blocks(lines);
+        for (int at = 0; at < lines.size(); at++) {
+            String line = lines.get(at);
+            if (blocks.get(at) instanceof FencedCodeBlock block) {
+                List<String> code = Page.code(lines, at, block);
+                at += code.size() + 1;
                 separate(out);
-                out.addAll(code(lines, fence.group(1), fence.group(2)));
+                out.addAll(indented(code));
                 separate(out);
             } else if (line.isBlank()) {
                 separate(out);
             } else {
-                out.add(wrap(inline(line.replaceFirst("^#+ +", ""))));
+                out.add(wrap(line.replaceFirst("\\S.*", "") + inside(INLINE.parse(line), line)));
             }
         }
         return String.join("\n", out).stripTrailing();
@@ -47,17 +65,11 @@ record PlainMarkdown(String program, int width) {
         }
     }
 
-    private List<String> code(Iterator<String> lines, String margin, String fence) {
-        List<String> code = new ArrayList<>();
-        while (lines.hasNext()) {
-            String line = lines.next();
-            if (line.strip().startsWith(fence)) {
-                break;
-            }
-            code.add(called(line.startsWith(margin) ? line.substring(margin.length()) : line));
-        }
+    private List<String> indented(List<String> code) {
         String indent = code.stream().anyMatch(PlainMarkdown::opensText) ? "" : "  ";
-        return code.stream().map(line -> line.isEmpty() ? "" : indent + line).toList();
+        return code.stream()
+                .map(line -> line.isEmpty() ? "" : indent + program.inCode(line))
+                .toList();
     }
 
     /** Indenting would change a here-document, or a string that has several lines. */
@@ -66,21 +78,27 @@ record PlainMarkdown(String program, int width) {
         return Stream.of("<<", "'", "\"").anyMatch(unquoted::contains);
     }
 
-    private String called(String code) {
-        return PROGRAM.matcher(code).replaceAll("$1" + Matcher.quoteReplacement(program));
+    private String inside(Node parent, String line) {
+        return Stream.iterate(parent.getFirstChild(), Objects::nonNull, Node::getNext)
+                .map(node -> plain(node, line))
+                .collect(Collectors.joining());
     }
 
-    private String inline(String line) {
-        return INLINE.matcher(line).replaceAll(found -> Matcher.quoteReplacement(span(found)));
-    }
-
-    private String span(MatchResult found) {
-        if (found.group(1) != null) {
-            return "`" + called(found.group(1)) + "`";
-        }
-        return found.group(2) != null
-                ? inline(found.group(2))
-                : found.group(3) + " (" + found.group(4) + ")";
+    private String plain(Node node, String line) {
+        return switch (node) {
+            case Code code -> "`" + program.inCode(code.getLiteral()) + "`";
+            case Link link -> inside(link, line) + " (" + link.getDestination() + ")";
+            case Emphasis marks ->
+                    marks.getOpeningDelimiter() + inside(marks, line) + marks.getClosingDelimiter();
+            case Paragraph _, Heading _, StrongEmphasis _ -> inside(node, line);
+            default ->
+                    node.getSourceSpans().stream()
+                            .map(span ->
+                                    line.substring(
+                                            span.getInputIndex(),
+                                            span.getInputIndex() + span.getLength()))
+                            .collect(Collectors.joining());
+        };
     }
 
     private String wrap(String line) {

@@ -69,7 +69,9 @@ public final class Screen {
 
     void markdown(Text text) {
         String name = CommandName.of(invocation.env()).fromAnyFolder(ShellSyntax.current());
-        line(new PlainMarkdown(name, Terminal.width(invocation)).render(text.in(language)));
+        line(
+                new PlainMarkdown(new CommandName(name), Terminal.width(invocation))
+                        .render(text.in(language)));
     }
 
     /** A command of {@code jarnetes challenge}. */

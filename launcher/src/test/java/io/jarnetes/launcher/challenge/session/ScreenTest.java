@@ -3,6 +3,7 @@ package io.jarnetes.launcher.challenge.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.console.lessons.Language;
+import io.jarnetes.launcher.text.CommandName;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -27,7 +28,7 @@ class ScreenTest {
                    EOF
                    ```
                 """;
-        assertThat(new PlainMarkdown("$run", 25).render(markdown))
+        assertThat(new PlainMarkdown(new CommandName("$run"), 25).render(markdown))
                 .isEqualTo(
                         """
                         Cause
