@@ -3,7 +3,6 @@ package io.jarnetes.testing;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,10 +34,10 @@ public final class JarnetesCluster implements AutoCloseable {
      * How long the control plane may print nothing. It says when its own time runs out, which
      * depends on its progress and on the machine's load, so this limit is only for one that hangs.
      */
-    private static final Duration SILENCE_LIMIT = Duration.ofMinutes(12);
+    static final Duration SILENCE_LIMIT = Duration.ofMinutes(12);
 
     /** The snapshot that every cluster starts with. */
-    private static final String START = "start";
+    static final String START = "start";
 
     private final Path dir;
     private final Path kubeconfig;
@@ -56,7 +55,7 @@ public final class JarnetesCluster implements AutoCloseable {
     private volatile boolean closed;
     private volatile boolean shared;
 
-    private JarnetesCluster(
+    JarnetesCluster(
             Path dir, ServerRuntime runtime, ClusterSettings settings, ServerProcess server) {
         this.runtime = runtime;
         this.settings = settings;
@@ -75,54 +74,6 @@ public final class JarnetesCluster implements AutoCloseable {
     /** Builds a cluster with other settings. */
     public static Builder builder() {
         return new Builder();
-    }
-
-    static JarnetesCluster start(ClusterSettings settings) {
-        try {
-            return launch(settings);
-        } catch (RuntimeException | Error e) {
-            VersionConflict.check(e);
-            throw e;
-        }
-    }
-
-    private static JarnetesCluster launch(ClusterSettings settings) {
-        ServerRuntime runtime = RuntimeFinder.find();
-        Path dir;
-        try {
-            dir = Files.createTempDirectory("jarnetes-").toRealPath();
-        } catch (IOException e) {
-            throw new JarnetesException(
-                    "the data directory of the control plane can't be created: " + e.getMessage(),
-                    e);
-        }
-        List<String> command = new ArrayList<>(runtime.command());
-        command.addAll(settings.command(dir.toString()));
-        Clients.loadClasses();
-        ServerProcess server = ServerProcess.start(command, SILENCE_LIMIT);
-        JarnetesCluster cluster;
-        try {
-            cluster = new JarnetesCluster(dir, runtime, settings, server);
-        } catch (RuntimeException | Error e) {
-            try (server) {
-                // A start that fails removes its keys, and has the better message.
-                server.awaitReady(SILENCE_LIMIT);
-            }
-            throw e;
-        }
-        try {
-            server.awaitReady(SILENCE_LIMIT);
-            EmulatedVersion.of(settings)
-                    .ifPresent(version -> EmulatedVersion.require(version, cluster.client));
-            ServerNotes.record(server, SILENCE_LIMIT);
-            Manifests.load(cluster.client, settings.load(), () -> cluster.save(START), PATIENCE);
-            cluster.save(START);
-            return cluster;
-        } catch (RuntimeException | Error e) {
-            // The logs stay, because the message may name them.
-            cluster.stop();
-            throw e;
-        }
     }
 
     /** Sends a command to {@code up}, and returns the lines of its result. */
@@ -381,7 +332,7 @@ public final class JarnetesCluster implements AutoCloseable {
         return closed;
     }
 
-    private synchronized void stop() {
+    synchronized void stop() {
         if (closed) {
             return;
         }
@@ -448,7 +399,7 @@ public final class JarnetesCluster implements AutoCloseable {
          * @throws JarnetesException if it can't be started; the message says why
          */
         public JarnetesCluster start() {
-            return JarnetesCluster.start(
+            return ClusterStart.start(
                     new ClusterSettings(members, nodes, apiOnly, checkPods, load, flags));
         }
     }

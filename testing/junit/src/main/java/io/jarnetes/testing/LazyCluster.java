@@ -66,7 +66,7 @@ final class LazyCluster {
         JarnetesCluster started = cluster;
         if (started == null) {
             try {
-                started = JarnetesCluster.start(settings);
+                started = ClusterStart.start(settings);
             } catch (RuntimeException e) {
                 failure = e;
                 throw e;
