@@ -33,13 +33,17 @@ final class OperatorAccess {
         String key = checked(namespace, "namespace") + "/" + checked(account, "ServiceAccount");
         // Each call asks, because the command also checks the account and waits for new RBAC rules.
         String token = command.apply("token " + key).get(0);
+        return clients.computeIfAbsent(key, absent -> connect(admin, namespace, token));
+    }
+
+    private KubernetesClient connect(Config admin, String namespace, String token) {
         Config config =
                 AdminConfig.unencrypted()
                         .withMasterUrl(admin.getMasterUrl())
                         .withNamespace(namespace)
                         .withOauthToken(token)
                         .build();
-        return clients.computeIfAbsent(key, absent -> Clients.build(config, this::closeClient));
+        return Clients.build(config, this::closeClient);
     }
 
     /** All callers for one account share its client. */

@@ -16,9 +16,9 @@ import org.junit.platform.commons.support.AnnotationSupport;
  * it has static extensions, and only then tells us which class it is. If the class is skipped or
  * its initialiser fails, JUnit may tell us nothing.
  *
- * <p>A client that is merely created meanwhile needs no answer yet. One that sends a request blocks
- * the initialiser, so the class is then looked up on the stack of JUnit's thread, or else taken
- * from {@link PlannedClasses}.
+ * <p>Creating a client during that time doesn't need a cluster, but sending a request does. The
+ * request blocks the initialiser, so we can't wait for JUnit: we look for the test class on the
+ * stack of JUnit's thread, or else take it from {@link PlannedClasses}.
  */
 final class StartingClass {
 
@@ -28,7 +28,7 @@ final class StartingClass {
 
     private static final int LOOK_MILLIS = 20;
 
-    /** One look could fall between two steps of the preparation. */
+    /** A single stack trace could be taken between two steps of JUnit's preparation. */
     private static final int LOOKS_UNTIL_GONE = 5;
 
     /** The annotated classes that JUnit has planned, but neither started nor skipped. */
@@ -47,7 +47,7 @@ final class StartingClass {
         this.planned = planned;
     }
 
-    /** Notes that this thread prepares a class next, which is null if it is unknown. */
+    /** Notes the class that this thread prepares next; pass null if it is unknown. */
     static StartingClass announce(@Nullable Class<?> planned) {
         StartingClass next = new StartingClass(planned);
         CURRENT.set(next);
@@ -72,7 +72,7 @@ final class StartingClass {
         }
     }
 
-    /** Nobody else would stop an exclusive cluster that only a failed condition has used. */
+    /** Stops an exclusive cluster of a skipped class, for which JUnit calls no clean-up. */
     private synchronized void leave() {
         gone = true;
         if (!named && cluster != null && cluster.isExclusive()) {
@@ -81,7 +81,7 @@ final class StartingClass {
         }
     }
 
-    /** The cluster for an annotation: the one that the initialiser has used, if that fits. */
+    /** Reuses the static initialiser's cluster if it has the annotation's settings. */
     synchronized LazyCluster clusterFor(JarnetesTest annotation) {
         return !named && cluster != null && cluster.fits(annotation)
                 ? cluster
@@ -142,7 +142,10 @@ final class StartingClass {
         return Optional.ofNullable(cluster);
     }
 
-    /** Among parallel classes, it is one of those that declare the extension on the stack. */
+    /**
+     * The planned class's settings. If classes run in parallel, the candidates are those that
+     * declare an extension which is on the stack, and their settings must agree.
+     */
     private Optional<JarnetesTest> fromPlan(List<StackTraceElement> frames) {
         List<String> callers = frames.stream().map(StackTraceElement::getClassName).toList();
         Stream<Class<?>> candidates =

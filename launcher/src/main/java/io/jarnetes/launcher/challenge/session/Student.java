@@ -88,7 +88,7 @@ public record Student(Attempts attempts, Screen screen, Invocation invocation) {
                                 .formatted(dir, ShellSyntax.current().quoted(dir)));
             }
         }
-        // Only a directory that the user has named may lose another challenge.
+        // Replace a different challenge only if the user passed --data-dir.
         if (!attempts.hasGivenDir() && ChallengeFiles.isChallenge(dir)) {
             original.requireHeldBy(dir);
         }
