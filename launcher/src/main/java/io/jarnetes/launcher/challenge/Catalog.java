@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.jarnetes.inspect.registry.Printable;
 import io.jarnetes.launcher.challenge.format.Folder;
+import io.jarnetes.launcher.challenge.format.Source;
 import io.jarnetes.launcher.text.UserException;
 import java.io.File;
 import java.io.IOException;
@@ -33,7 +34,8 @@ public final class Catalog {
     }
 
     public static Optional<Folder> find(String name) {
-        return names().contains(name) ? Optional.of(Folder.inJar(ROOT, name)) : Optional.empty();
+        Source jar = file -> Catalog.class.getResourceAsStream(ROOT + name + "/" + file);
+        return names().contains(name) ? Optional.of(new Folder(name, jar)) : Optional.empty();
     }
 
     /** The built-in challenge of this name, or else the folder at this path. */

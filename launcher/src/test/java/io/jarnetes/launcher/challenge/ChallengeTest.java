@@ -23,7 +23,7 @@ class ChallengeTest {
     private final Example example = new Example();
 
     private Folder folder() {
-        return Folder.of("shop", example.files());
+        return Example.folder("shop", example.files());
     }
 
     private Challenge read() {

@@ -3,6 +3,8 @@ package io.jarnetes.launcher.challenge;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.launcher.challenge.format.Folder;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,6 +75,19 @@ public final class Example {
                             "# 商店\n\n沒有客人。\n",
                             "zh-TW/solution.md",
                             SOLUTION));
+
+    /** A folder that has read all of these files. */
+    public static Folder folder(String name, Map<String, String> texts) {
+        Folder folder =
+                new Folder(
+                        name,
+                        file ->
+                                texts.containsKey(file)
+                                        ? new ByteArrayInputStream(texts.get(file).getBytes(UTF_8))
+                                        : null);
+        assertThat(texts.keySet()).allMatch(folder::has);
+        return folder;
+    }
 
     public Map<String, String> files() {
         return files;

@@ -7,6 +7,7 @@ import io.jarnetes.base.FreePorts;
 import io.jarnetes.launcher.Commands;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.challenge.Attempt;
+import io.jarnetes.launcher.challenge.Example;
 import io.jarnetes.launcher.challenge.Summary;
 import io.jarnetes.launcher.challenge.format.Folder;
 import io.jarnetes.launcher.directory.ChallengeFiles;
@@ -63,7 +64,7 @@ class ChallengeCommandTest {
     /** A stopped challenge whose teacher's folder is gone. */
     private Path started(String name) throws IOException {
         Path dir = home.resolve("jarnetes-challenges", name);
-        Folder folder = Folder.of(name, FILES);
+        Folder folder = Example.folder(name, FILES);
         Attempt.begin(dir, Summary.read(folder), home.resolve(name).toString());
         Files.write(ChallengeFiles.definition(dir), folder.zip());
         ChallengeFiles.markBuilt(dir);

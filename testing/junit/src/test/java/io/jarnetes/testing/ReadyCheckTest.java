@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ReadyCheckTest {
@@ -48,21 +49,24 @@ class ReadyCheckTest {
         assertThat(ReadyCheck.isReady(item(type, "", ""), Controllers.ALL)).isFalse();
     }
 
+    @ParameterizedTest
+    @CsvFileSource(files = "src/test/testdata/rollouts.txt", delimiter = '|')
+    void rollouts(boolean complete, String kind, String spec, String status) {
+        Tree item =
+                tree(
+                        "apiVersion: apps/v1, kind: %s, metadata: {generation: 3}, spec: %s, status: %s"
+                                .formatted(kind, spec, status));
+        assertThat(ReadyCheck.isReady(item, Controllers.ALL)).isEqualTo(complete);
+    }
+
     /** Each status is ready, and no longer if any one of its numbers is lower. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             textBlock =
                     """
-                    apps/v1 Deployment | replicas: 3 | seen: 3, replicas: 3, updatedReplicas: 3, availableReplicas: 3
-                    apps/v1 Deployment | replicas: 0 | seen: 3
                     apps/v1 ReplicaSet | replicas: 3 | seen: 3, replicas: 3, readyReplicas: 3
                     v1 ReplicationController | replicas: 3 | seen: 3, replicas: 3, readyReplicas: 3
-                    apps/v1 StatefulSet | replicas: 3 | seen: 3, replicas: 3, readyReplicas: 3, updatedReplicas: 3, updateRevision: b
-                    apps/v1 StatefulSet | replicas: 4, updateStrategy: {rollingUpdate: {partition: 1}} | seen: 3, replicas: 4, readyReplicas: 4, updatedReplicas: 3, updateRevision: b
-                    apps/v1 StatefulSet | replicas: 3, updateStrategy: {type: OnDelete} | seen: 3, replicas: 3, readyReplicas: 3, updateRevision: b
-                    apps/v1 DaemonSet | '' | seen: 3, desiredNumberScheduled: "3", numberAvailable: 3, updatedNumberScheduled: 3
-                    apps/v1 DaemonSet | updateStrategy: {type: OnDelete} | seen: 3, desiredNumberScheduled: "3", numberAvailable: 3
                     v1 Pod | '' | seen: 3, conditions: [{type: Ready, status: "True"}]
                     example.org/v1 Shop | '' | seen: 3, conditions: [{type: Ready, status: "True", seen: 3}]
                     policy/v1 PodDisruptionBudget | '' | seen: 3

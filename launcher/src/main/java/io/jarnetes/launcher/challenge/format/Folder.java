@@ -69,6 +69,11 @@ public final class Folder {
         this.seed = seed;
     }
 
+    /** A folder that isn't on disk, such as one in the jar. */
+    public Folder(String name, Source source) {
+        this(name, name + "/", source, newSeed());
+    }
+
     private static String newSeed() {
         return Long.toHexString(ThreadLocalRandom.current().nextLong());
     }
@@ -88,21 +93,6 @@ public final class Folder {
         } catch (IOException e) {
             throw new UserException(Printable.line(Sentence.of(e)), e);
         }
-    }
-
-    /**
-     * @param parent the absolute name of a folder on the class path, with a slash at its end
-     */
-    public static Folder inJar(String parent, String name) {
-        Source source = file -> Folder.class.getResourceAsStream(parent + name + "/" + file);
-        return new Folder(name, name + "/", source, newSeed());
-    }
-
-    /** A folder with these files and contents. */
-    public static Folder of(String name, Map<String, String> texts) {
-        Folder folder = new Folder(name, name + "/", _ -> null, newSeed());
-        texts.forEach((file, text) -> folder.files.put(file, text.getBytes(UTF_8)));
-        return folder;
     }
 
     /** Reads what {@link #zip} has written. */

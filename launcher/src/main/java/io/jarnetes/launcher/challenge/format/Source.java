@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /** Where the files of a {@link Folder} come from. */
-interface Source {
+public interface Source {
 
     /**
      * @param file a relative name with slashes, and without {@code ..}

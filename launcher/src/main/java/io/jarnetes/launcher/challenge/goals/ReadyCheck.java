@@ -47,26 +47,8 @@ record ReadyCheck(Inspection cluster, ObjectRef name, KubeObject object, int rep
 
     private void require(String plural) {
         Shortfall.TERMINATING.failUnless(!object.deleting(), name);
-        int wanted = Workload.replicasOf(object);
         switch (plural) {
-            case "deployments" ->
-                    rolledOut(
-                            wanted,
-                            status("updatedReplicas") == wanted
-                                    && status("replicas") == wanted
-                                    && status("availableReplicas") >= wanted);
-            case "statefulsets" ->
-                    rolledOut(
-                            wanted,
-                            status("updatedReplicas") >= wanted
-                                    && status("availableReplicas") >= wanted);
-            case "daemonsets" -> {
-                int nodes = status("desiredNumberScheduled");
-                rolledOut(
-                        nodes,
-                        status("updatedNumberScheduled") >= nodes
-                                && status("numberAvailable") >= nodes);
-            }
+            case "deployments", "statefulsets", "daemonsets" -> rolledOut();
             case "services" -> hasEndpoints();
             case "pods" -> Shortfall.NOT_READY.failUnless(isLive(new Pod(object)), name);
             case "nodes" -> Shortfall.NOT_READY.failUnless(nodeWorks(cluster, object.name()), name);
@@ -75,19 +57,45 @@ record ReadyCheck(Inspection cluster, ObjectRef name, KubeObject object, int rep
         }
     }
 
-    private int status(String field) {
-        return object.number(0, "status", field);
+    private static int status(KubeObject workload, String field) {
+        return workload.number(0, "status", field);
     }
 
-    private void rolledOut(int wanted, boolean complete) {
+    private static int wanted(KubeObject workload) {
+        return workload.kind().equals("DaemonSet")
+                ? status(workload, "desiredNumberScheduled")
+                : Workload.replicasOf(workload);
+    }
+
+    /** Follows {@code kubectl rollout status}. With OnDelete, there is no rollout to wait for. */
+    static boolean isRolledOut(KubeObject workload) {
+        int wanted = wanted(workload);
+        int toUpdate =
+                workload.text("spec", "updateStrategy", "type").equals("OnDelete")
+                        ? 0
+                        : wanted
+                                - workload.number(
+                                        0, "spec", "updateStrategy", "rollingUpdate", "partition");
+        boolean complete =
+                workload.kind().equals("DaemonSet")
+                        ? status(workload, "updatedNumberScheduled") >= toUpdate
+                                && status(workload, "numberAvailable") >= wanted
+                        : status(workload, "updatedReplicas") >= toUpdate
+                                && status(workload, "availableReplicas") >= wanted;
+        boolean oldPodsRemain =
+                workload.kind().equals("Deployment") && status(workload, "replicas") != wanted;
+        return complete && !oldPodsRemain && workload.observedGeneration() >= workload.generation();
+    }
+
+    private void rolledOut() {
+        int wanted = wanted(object);
         long live =
                 livePods(Workload.selectorOf(object))
                         .filter(pod -> pod.controller() != null)
                         .count();
         Shortfall.READY_PODS.failUnless(
                 live >= wanted && wanted >= replicas, name, Math.min(live, wanted));
-        Shortfall.ROLLING.failUnless(
-                complete && object.observedGeneration() >= object.generation(), name);
+        Shortfall.ROLLING.failUnless(isRolledOut(object), name);
         requireController(object.kind().toLowerCase(Locale.ROOT));
         if (object.kind().equals("Deployment")) {
             requireController("replicaset");

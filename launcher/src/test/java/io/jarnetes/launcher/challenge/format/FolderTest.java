@@ -3,6 +3,7 @@ package io.jarnetes.launcher.challenge.format;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.launcher.challenge.Example;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ class FolderTest {
     @TempDir Path dir;
 
     private static Entry yaml(String text) {
-        return Folder.of("x", Map.of("a", text)).yaml("a");
+        return Example.folder("x", Map.of("a", text)).yaml("a");
     }
 
     private static List<Entry> manifests(Path folder, String file) {
@@ -38,15 +39,19 @@ class FolderTest {
     }
 
     @Test
-    void manifestsAndGivenFilesKeepTheirScripts() {
-        String script = "${HOME} $${A:-${dir}} ${ ";
-        String text =
-                "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {a: '%s$${random:a} ${B:-${random:a}}'}}"
-                        .formatted(script);
-        Folder folder = Folder.of("x", Map.of("a", "b", "b", text));
-        String filled = script + "${random:a} ${B:-" + folder.word("random:a") + "}";
-        assertThat(folder.yaml("a").fileText()).contains(filled);
-        assertThat(folder.manifests(yaml("b")).getFirst().manifest().toString()).contains(filled);
+    void onlyRandomWordsAreFilledInManifestsAndGivenFiles() {
+        String shellSyntax = "${HOME} $${A:-${dir}} ${ ";
+        String escaped = "$${random:a} ";
+        String nested = "${B:-${random:a}}";
+        String manifest =
+                "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {script: '%s'}}"
+                        .formatted(shellSyntax + escaped + nested);
+        Folder folder = Example.folder("x", Map.of("step.yaml", "map.yaml", "map.yaml", manifest));
+        Entry fileName = folder.yaml("step.yaml");
+
+        String filled = shellSyntax + "${random:a} ${B:-" + folder.word("random:a") + "}";
+        assertThat(fileName.fileText()).contains(filled);
+        assertThat(folder.manifests(fileName).getFirst().manifest().toString()).contains(filled);
     }
 
     @Test
@@ -60,7 +65,7 @@ class FolderTest {
     @Test
     void randomWordsLastUntilTheyAreRedrawn() throws IOException {
         Folder folder =
-                Folder.of(
+                Example.folder(
                         "x",
                         Map.of(Folder.DEFINITION, "['${random:a}', '${random:a}', '${random:b}']"));
         JsonNode words = folder.yaml(Folder.DEFINITION).json();

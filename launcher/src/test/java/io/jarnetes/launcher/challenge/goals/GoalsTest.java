@@ -3,13 +3,20 @@ package io.jarnetes.launcher.challenge.goals;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.launcher.challenge.Example;
 import io.jarnetes.launcher.challenge.format.Folder;
 import io.jarnetes.launcher.challenge.format.Text;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.tests.support.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class GoalsTest {
 
@@ -47,7 +54,8 @@ class GoalsTest {
                     """)
     void aMistakeHasItsLine(String check, String message) {
         Folder folder =
-                Folder.of("test", Map.of("c.yaml", "- text: It works.\n  checks:\n    - " + check));
+                Example.folder(
+                        "test", Map.of("c.yaml", "- text: It works.\n  checks:\n    - " + check));
         assertThatThrownBy(() -> Goals.parse(folder.yaml("c.yaml"), folder))
                 .isInstanceOf(UserException.class)
                 .hasMessageContainingAll("c.yaml:3", message);
@@ -66,6 +74,24 @@ class GoalsTest {
     void kindsHaveKubectlsNames(String name, String path) {
         assertThat(Kinds.BUILT_IN.named(name).map(each -> each.path()).orElse("none"))
                 .isEqualTo(path);
+    }
+
+    static Stream<String[]> rollouts() throws IOException {
+        return Files.readAllLines(Checkout.path("testing/junit/src/test/testdata/rollouts.txt"))
+                .stream()
+                .filter(line -> !line.startsWith("#"))
+                .map(line -> line.split(" +\\| ", -1));
+    }
+
+    @ParameterizedTest
+    @MethodSource
+    void rollouts(boolean complete, String kind, String spec, String status) {
+        String yaml =
+                "{kind: %s, metadata: {generation: 3}, spec: %s, status: %s}"
+                        .formatted(kind, spec, status);
+        KubeObject workload =
+                KubeObject.of(Example.folder("test", Map.of("a", yaml)).yaml("a").object());
+        assertThat(ReadyCheck.isRolledOut(workload)).isEqualTo(complete);
     }
 
     @Test

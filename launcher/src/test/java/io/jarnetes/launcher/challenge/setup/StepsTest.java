@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.challenge.Example;
 import io.jarnetes.launcher.challenge.format.Folder;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StepsTest {
 
     private static Folder folder(String yaml) {
-        return Folder.of("mine", Map.of("challenge.yaml", yaml, "notes.txt", "text"));
+        return Example.folder("mine", Map.of("challenge.yaml", yaml, "notes.txt", "text"));
     }
 
     private static ClusterSpec cluster(String yaml) {

@@ -1,5 +1,6 @@
 package io.jarnetes.tests.kubernetes.repair;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -29,6 +30,7 @@ import io.jarnetes.tests.support.Tools;
 import io.jarnetes.tests.support.scenarios.Scenario;
 import io.jarnetes.tests.support.scenarios.ScenarioTest;
 import io.jarnetes.tests.support.scenarios.Scenarios;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,8 +94,7 @@ class ChecksTest {
         tools = Tools.ofEnv(Files.readString(dir.resolve("jarnetes.env")));
         baseline = Baseline.begin(dir, goals);
         Folder objects =
-                Folder.of(
-                        "test",
+                folder(
                         Map.of(
                                 "c.yaml",
                                 "objects.yaml",
@@ -257,9 +258,17 @@ class ChecksTest {
                 .map(Text::english);
     }
 
-    private static Folder folder(String yaml) {
-        return Folder.of(
+    private static Folder folder(Map<String, String> texts) {
+        return new Folder(
                 "test",
+                file ->
+                        texts.containsKey(file)
+                                ? new ByteArrayInputStream(texts.get(file).getBytes(UTF_8))
+                                : null);
+    }
+
+    private static Folder folder(String yaml) {
+        return folder(
                 Map.of(
                         "c.yaml",
                         yaml,
