@@ -144,8 +144,7 @@ public final class ControllerManager extends RunningComponent {
             starter.start();
             elector.announce(elections);
             elector.renew();
-            log.error("leaderelection lost");
-            ended.complete(null);
+            leaseLost("leaderelection lost");
         } catch (InterruptedException | StoppedException e) {
             Thread.currentThread().interrupt();
         }

@@ -83,8 +83,7 @@ public final class KubeControllerManager implements Program {
             }
             return run(options.config(invocation.env(), headStart, log), log, invocation);
         } catch (IOException e) {
-            log.error("command failed", "err", e.getMessage());
-            return 1;
+            return invocation.commandFailed(log, e, e.getMessage());
         }
     }
 
@@ -96,7 +95,7 @@ public final class KubeControllerManager implements Program {
             throws IOException {
         try (ControllerManager manager = ControllerManager.start(config, invocation.time(), log)) {
             activities = manager.supervisor()::activities;
-            return manager.awaitExit(invocation.stop());
+            return manager.awaitExit(invocation);
         }
     }
 

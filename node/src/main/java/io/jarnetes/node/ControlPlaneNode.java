@@ -70,7 +70,7 @@ public final class ControlPlaneNode implements Program {
                 new SimulatedNodesConfig(
                         List.of(node), SimulatedNodesConfig.KUBELET_VERSION, null, checkPods);
         try (SimulatedNodes running = SimulatedNodes.start(config, invocation.time(), log)) {
-            return running.awaitExit(invocation.stop());
+            return running.awaitExit(invocation);
         }
     }
 

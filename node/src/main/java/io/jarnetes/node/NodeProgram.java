@@ -91,7 +91,7 @@ public final class NodeProgram implements Program {
         try {
             flags.parse(invocation.args());
         } catch (FlagException e) {
-            invocation.err().println("Error: " + e.getMessage());
+            invocation.refuse("Error: ", e);
             return 1;
         }
         if (help.get()) {
@@ -130,7 +130,7 @@ public final class NodeProgram implements Program {
                         ready = true;
                         log.info("Nodes are ready", "count", nodes.size());
                     });
-            return running.awaitExit(invocation.stop());
+            return running.awaitExit(invocation);
         }
     }
 

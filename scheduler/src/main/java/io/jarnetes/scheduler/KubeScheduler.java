@@ -74,8 +74,7 @@ public final class KubeScheduler implements Program {
                     log,
                     invocation);
         } catch (IOException e) {
-            log.error("command failed", "err", e.getMessage());
-            return 1;
+            return invocation.commandFailed(log, e, e.getMessage());
         }
     }
 
@@ -107,7 +106,7 @@ public final class KubeScheduler implements Program {
     private int run(SchedulerConfig config, Log log, Invocation invocation) throws IOException {
         try (Scheduler scheduler = Scheduler.start(config, invocation.time(), log)) {
             activities = scheduler.supervisor()::activities;
-            return scheduler.awaitExit(invocation.stop());
+            return scheduler.awaitExit(invocation);
         }
     }
 }

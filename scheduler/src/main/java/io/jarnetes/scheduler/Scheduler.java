@@ -152,8 +152,7 @@ public final class Scheduler extends RunningComponent {
             if (elector != null) {
                 elector.announce(elections);
                 elector.renew();
-                log.error("Leaderelection lost");
-                ended.complete(null);
+                leaseLost("Leaderelection lost");
             }
         } catch (InterruptedException | StoppedException e) {
             Thread.currentThread().interrupt();

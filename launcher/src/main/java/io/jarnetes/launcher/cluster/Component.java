@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.cluster;
 
+import io.jarnetes.base.Failure;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServerTime;
@@ -10,11 +11,8 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -26,7 +24,7 @@ public final class Component {
     private final Consumer<String> warnings;
     private final CompletableFuture<Void> stop = new CompletableFuture<>();
     private final CompletableFuture<Integer> ended = new CompletableFuture<>();
-    private volatile String lastError = "";
+    private volatile Failure failure = new Failure(Failure.Kind.OTHER, "it gave no reason");
     private volatile Supplier<String> loggedError = () -> "";
 
     private Component(CommandLines.Line line, Path logs, Consumer<String> warnings) {
@@ -61,7 +59,11 @@ public final class Component {
             ended.complete(runWithLog(program, time));
         } catch (Throwable e) {
             // However a component ends, the control plane must learn of it.
-            ended.completeExceptionally(e);
+            try {
+                failure = Failure.of(e);
+            } finally {
+                ended.completeExceptionally(e);
+            }
         }
     }
 
@@ -70,11 +72,23 @@ public final class Component {
         loggedError = words::lastError;
         try (PrintStream out = new PrintStream(words, true, StandardCharsets.UTF_8)) {
             try {
+                AtomicReference<Failure> reported = new AtomicReference<>();
                 int status =
                         program.run(
                                 new Invocation(
-                                        line.args(), line.env(), out, out, stop, time, warnings));
-                lastError = status == 0 && stop.isDone() ? "" : words.text();
+                                        line.args(),
+                                        line.env(),
+                                        out,
+                                        out,
+                                        stop,
+                                        time,
+                                        warnings,
+                                        reported::set));
+                if (reported.get() instanceof Failure known) {
+                    failure = known;
+                } else if (!words.text().isEmpty()) {
+                    failure = failure.worded(words.text());
+                }
                 return status;
             } catch (Exception | Error e) {
                 e.printStackTrace(out);
@@ -105,12 +119,9 @@ public final class Component {
         return loggedError.get();
     }
 
-    /** Why it ended: its exception, or the error in its log. */
-    String reason() {
-        if (ended.isCompletedExceptionally()) {
-            return Sentence.of(ended.exceptionNow());
-        }
-        return lastError.isEmpty() ? "it gave no reason" : lastError;
+    /** Why it ended: what it threw or reported, or else the error in its log. */
+    Failure failure() {
+        return failure;
     }
 
     /** Says that it ended, why, and where its log is. */
@@ -118,26 +129,11 @@ public final class Component {
         String status =
                 ended.isCompletedExceptionally() ? "" : " (exit status " + ended.getNow(0) + ")";
         return "%s ended%s: %s; its log is %s"
-                .formatted(name(), status, reason(), logs.file(name()));
+                .formatted(name(), status, failure.text(), logs.file(name()));
     }
 
     /** Asks the component to stop. */
     public void stop() {
         stop.complete(null);
-    }
-
-    /** Waits until the component has ended; returns false if that takes too long. */
-    public boolean await(Duration limit) {
-        try {
-            ended.get(limit.toMillis(), TimeUnit.MILLISECONDS);
-            return true;
-        } catch (ExecutionException e) {
-            return true;
-        } catch (TimeoutException e) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
     }
 }

@@ -1,8 +1,10 @@
 package io.jarnetes.launcher.cluster;
 
+import io.jarnetes.base.Failure;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.launcher.directory.MemberSlot;
+import io.jarnetes.launcher.directory.StatusFile;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
 import java.time.Duration;
@@ -36,9 +38,9 @@ public final class Components implements AutoCloseable {
     private final Duration firstPause;
     private final Object publishing = new Object();
     private final Consumer<String> notices;
-    private final Consumer<List<ComponentStatus>> changes;
-    private final CompletableFuture<String> failed = new CompletableFuture<>();
-    private volatile @Nullable BiPredicate<String, String> endsTheStart;
+    private final Consumer<List<StatusFile.Entry>> changes;
+    private final CompletableFuture<Failure> failed = new CompletableFuture<>();
+    private volatile @Nullable BiPredicate<String, Failure> endsTheStart;
     private volatile boolean launched;
     private volatile boolean wasReady;
     private volatile boolean closed;
@@ -54,7 +56,7 @@ public final class Components implements AutoCloseable {
             List<CommandLines.Line> lines,
             Function<CommandLines.Line, Component> launch,
             Consumer<String> notices,
-            Consumer<List<ComponentStatus>> changes) {
+            Consumer<List<StatusFile.Entry>> changes) {
         this(lines, launch, notices, changes, BackOff.FIRST);
     }
 
@@ -62,7 +64,7 @@ public final class Components implements AutoCloseable {
             List<CommandLines.Line> lines,
             Function<CommandLines.Line, Component> launch,
             Consumer<String> notices,
-            Consumer<List<ComponentStatus>> changes,
+            Consumer<List<StatusFile.Entry>> changes,
             Duration firstPause) {
         this.notices = notices;
         this.changes = changes;
@@ -97,20 +99,20 @@ public final class Components implements AutoCloseable {
      * @param endsTheStart takes a component's name and error. Until the control plane is ready, it
      *     chooses the failures that still complete {@link #failed}
      */
-    public void surviveFailures(BiPredicate<String, String> endsTheStart) {
+    public void surviveFailures(BiPredicate<String, Failure> endsTheStart) {
         this.endsTheStart = endsTheStart;
     }
 
-    private boolean survives(String name, String reason) {
-        BiPredicate<String, String> ends = endsTheStart;
-        return ends != null && (wasReady || !ends.test(name, reason));
+    private boolean survives(String name, Failure failure) {
+        BiPredicate<String, Failure> ends = endsTheStart;
+        return ends != null && (wasReady || !ends.test(name, failure));
     }
 
     private final class Events implements Supervised.Listener {
 
         @Override
-        public boolean retries(String name, String reason) {
-            return wasReady || survives(name, reason);
+        public boolean retries(String name, Failure failure) {
+            return wasReady || survives(name, failure);
         }
 
         @Override
@@ -126,18 +128,18 @@ public final class Components implements AutoCloseable {
         }
 
         @Override
-        public void failed(ComponentStatus status, String sentence) {
-            if (survives(status.name(), status.lastReason())) {
+        public void failed(String name, Failure failure, String sentence) {
+            if (survives(name, failure)) {
                 notices.accept(sentence);
             } else {
-                failed.complete(sentence);
+                failed.complete(failure.worded(sentence));
             }
         }
     }
 
     private void publish() {
         synchronized (publishing) {
-            changes.accept(statuses());
+            changes.accept(all.stream().map(Supervised::entry).toList());
         }
     }
 
@@ -157,8 +159,8 @@ public final class Components implements AutoCloseable {
         wasReady = true;
     }
 
-    /** Completes with one sentence when a component has ended and can't recover. */
-    public CompletableFuture<String> failed() {
+    /** Completes when a component has ended and can't recover. */
+    public CompletableFuture<Failure> failed() {
         return failed;
     }
 

@@ -11,8 +11,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Passes a program's output on to its log, and remembers the line that best explains why the
- * program ended. That line can't be read from the log later, because the disk may be full.
+ * Passes a program's output on to its log, and remembers its last error, to show it to the user.
+ * That line can't be read from the log later, because the disk may be full.
  */
 final class LastErrorStream extends OutputStream {
 
@@ -21,22 +21,14 @@ final class LastErrorStream extends OutputStream {
     /** klog's header: level, date, time, process, place. */
     private static final Pattern KLOG = Pattern.compile("[IWEF]\\d{4} \\S+ +\\d+ \\S+] (.*)");
 
-    /** Begins an error in the format of klog or zap. A removed member of etcd only warns. */
+    /** Begins an error in the format of klog or zap. */
     private static final Pattern ERROR =
-            Pattern.compile(
-                    "[EF]\\d{4} |\\{\"level\":\"(error|fatal|panic|warn\".*\"server error)\"");
-
-    /** Begins an error that ends the program. Others may follow it while the program closes. */
-    private static final Pattern FATAL =
-            Pattern.compile(
-                    "F|\\{\"level\":\"(fatal|panic|warn)\"|E[^]]*] \"?"
-                            + "([Ll]eaderelection lost|Shutting down after|command failed)");
+            Pattern.compile("[EF]\\d{4} |\\{\"level\":\"(error|fatal|panic)\"");
 
     private final OutputStream log;
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
     private String last = "";
     private String error = "";
-    private String fatal = "";
 
     LastErrorStream(OutputStream log) {
         this.log = log;
@@ -72,26 +64,19 @@ final class LastErrorStream extends OutputStream {
     private void endLine() {
         String text = line.toString(StandardCharsets.UTF_8);
         line.reset();
-        // etcd prints this after the error that names a wrong flag.
-        if (text.isBlank() || text.startsWith("Usage: ")) {
+        if (text.isBlank()) {
             return;
         }
         last = text;
         if (ERROR.matcher(text).lookingAt()) {
             error = text;
-            if (fatal.isEmpty() && FATAL.matcher(text).lookingAt()) {
-                fatal = text;
-            }
         }
     }
 
-    /**
-     * The message of the first fatal error, or else of the last error, or else of the last line;
-     * empty if there was no output.
-     */
+    /** The message of the last error, or else of the last line; empty if there was no output. */
     synchronized String text() {
         endLine();
-        return message(!fatal.isEmpty() ? fatal : !error.isEmpty() ? error : last);
+        return message(error.isEmpty() ? last : error);
     }
 
     synchronized String lastError() {

@@ -10,6 +10,7 @@ import io.jarnetes.etcd.server.probe.MemberProbe;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.directory.DataDirectory;
+import io.jarnetes.launcher.directory.Fault;
 import io.jarnetes.launcher.directory.FaultFile;
 import io.jarnetes.launcher.directory.MemberSlot;
 import io.jarnetes.launcher.directory.Spoilers;
@@ -18,19 +19,16 @@ import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** The {@link Probe} of a control plane in this process. */
 public final class MemberFaults implements Probe {
-    /**
-     * Slow enough to watch. A round trip between two slow members is still below the election
-     * time-out.
-     */
-    public static final Duration DELAY = Duration.ofMillis(200);
+    public static final Duration DELAY = Duration.ofMillis(Fault.DELAY_MILLIS);
 
     private final EtcdMembers members;
     private final Components components;
@@ -198,27 +196,27 @@ public final class MemberFaults implements Probe {
         return members.probe(name).orElseThrow();
     }
 
-    private Map<String, String> faults() {
-        Map<String, String> faults = new TreeMap<>();
+    private Map<String, Set<Fault>> faults() {
+        Map<String, Set<Fault>> faults = new TreeMap<>();
         for (MemberState member : members()) {
-            List<String> words = new ArrayList<>();
+            Set<Fault> own = EnumSet.noneOf(Fault.class);
             if (member.run() == MemberState.Run.PAUSED) {
-                words.add("paused");
+                own.add(Fault.PAUSED);
             }
             if (member.run() == MemberState.Run.KILLED) {
-                words.add("killed");
+                own.add(Fault.KILLED);
             }
             if (member.cut()) {
-                words.add("cut off");
+                own.add(Fault.CUT_OFF);
             }
             if (member.delayMillis() > 0) {
-                words.add("slowed by " + member.delayMillis() + " ms");
+                own.add(Fault.SLOWED);
             }
-            if (!words.isEmpty()) {
-                faults.put(member.name(), String.join(" and ", words));
+            if (!own.isEmpty()) {
+                faults.put(member.name(), own);
             }
         }
-        switches.stoppedNodes().forEach(node -> faults.put(node, "stopped"));
+        switches.stoppedNodes().forEach(node -> faults.put(node, Set.of(Fault.STOPPED)));
         return faults;
     }
 }

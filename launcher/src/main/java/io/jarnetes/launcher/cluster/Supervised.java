@@ -1,8 +1,10 @@
 package io.jarnetes.launcher.cluster;
 
+import io.jarnetes.base.Failure;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.ComponentStatus.State;
+import io.jarnetes.launcher.directory.StatusFile;
 import io.jarnetes.launcher.text.UserException;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,13 +23,13 @@ final class Supervised {
     interface Listener {
 
         /** Whether a component that has refused to start for this reason gets another try. */
-        boolean retries(String name, String reason);
+        boolean retries(String name, Failure failure);
 
         void changed();
 
         void notice(String sentence);
 
-        void failed(ComponentStatus status, String sentence);
+        void failed(String name, Failure failure, String sentence);
     }
 
     private final String name;
@@ -39,6 +41,8 @@ final class Supervised {
     private @Nullable Component run;
 
     private volatile ComponentStatus status;
+    private volatile StatusFile.Entry entry;
+    private @Nullable Failure failure;
     private long beganNanos;
 
     /**
@@ -50,6 +54,7 @@ final class Supervised {
         this.backOff = backOff;
         this.listener = listener;
         this.status = new ComponentStatus(name, State.STOPPED, 0, "", null);
+        this.entry = new StatusFile.Entry(status, null);
     }
 
     String name() {
@@ -58,6 +63,10 @@ final class Supervised {
 
     ComponentStatus status() {
         return status;
+    }
+
+    StatusFile.Entry entry() {
+        return entry;
     }
 
     synchronized String lastError() {
@@ -71,7 +80,7 @@ final class Supervised {
      */
     synchronized boolean start() {
         if (run == null) {
-            begin();
+            begin(null);
         }
         return status.state() == State.RUNNING || run == null;
     }
@@ -81,19 +90,24 @@ final class Supervised {
         try {
             start();
         } catch (UserException e) {
-            fail(Sentence.of(e), name + " can't start: " + Sentence.of(e));
+            fail(Failure.of(e), name + " can't start: " + Sentence.of(e));
         }
     }
 
-    private void fail(String reason, String sentence) {
-        set(State.FAILED, reason, null);
-        listener.failed(status, sentence);
+    private void fail(Failure why, String sentence) {
+        failure = why;
+        set(State.FAILED, why.text(), null);
+        listener.failed(name, why, sentence);
     }
 
-    private void begin() {
+    /**
+     * @param last the failure that this run follows by itself; null if somebody starts it
+     */
+    private void begin(@Nullable Failure last) {
         int restarts = status.restarts() + (status.state() == State.WAITING ? 1 : 0);
         Component begun = launch.get();
         run = begun;
+        failure = last;
         beganNanos = System.nanoTime();
         // A new member with a removed one's name starts without its restarts and errors.
         set(
@@ -101,7 +115,7 @@ final class Supervised {
                         ? new ComponentStatus(name, State.RUNNING, 0, "", null)
                         : new ComponentStatus(
                                 name, State.RUNNING, restarts, status.lastReason(), null));
-        begun.ended().whenComplete((exitStatus, failure) -> ended(begun));
+        begun.ended().whenComplete((_, _) -> ended(begun));
     }
 
     /** Lets the present run go on, but cancels all restarts. */
@@ -131,27 +145,29 @@ final class Supervised {
         if (status.state() == State.STOPPED) {
             return;
         }
-        State next = RestartPolicy.next(ended.reason(), listener.retries(name, ended.reason()));
+        Failure why = ended.failure();
+        State next = RestartPolicy.next(why.kind(), () -> listener.retries(name, why));
         if (next == State.WAITING) {
             scheduleRestart(ended);
         } else if (next == State.REMOVED) {
             removed();
         } else {
-            fail(ended.reason(), ended.exitMessage());
+            fail(why, ended.exitMessage());
         }
     }
 
     /** Marks a member of etcd that doesn't run as removed from its cluster. */
     synchronized void removed() {
         if (status.state() != State.REMOVED) {
-            set(State.REMOVED, "the member has been " + RestartPolicy.REMOVED, null);
+            set(State.REMOVED, "the member has been permanently removed from the cluster", null);
             listener.notice(name + " was removed from etcd's cluster, so it isn't restarted");
         }
     }
 
     private void scheduleRestart(Component ended) {
         Duration pause = backOff.after(Duration.ofNanos(System.nanoTime() - beganNanos));
-        set(State.WAITING, ended.reason(), Instant.now().plus(pause));
+        failure = ended.failure();
+        set(State.WAITING, failure.text(), Instant.now().plus(pause));
         listener.notice(
                 "%s; restarting it in %d s".formatted(ended.exitMessage(), pause.toSeconds()));
         ComponentStatus waiting = status;
@@ -165,11 +181,11 @@ final class Supervised {
         try {
             waitWhile(() -> status.equals(waiting), pause);
             if (status.equals(waiting)) {
-                begin();
+                begin(failure);
                 listener.notice("restarted %s (restart %d)".formatted(name, status.restarts()));
             }
         } catch (InterruptedException | RuntimeException | Error e) {
-            fail(Sentence.of(e), name + " can't be restarted: " + Sentence.of(e));
+            fail(Failure.of(e), name + " can't be restarted: " + Sentence.of(e));
         }
     }
 
@@ -187,6 +203,7 @@ final class Supervised {
 
     private synchronized void set(ComponentStatus next) {
         status = next;
+        entry = new StatusFile.Entry(next, failure);
         notifyAll();
         listener.changed();
     }

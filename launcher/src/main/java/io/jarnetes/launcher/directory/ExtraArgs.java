@@ -44,15 +44,6 @@ public final class ExtraArgs {
         return args.stream().anyMatch(arg -> arg.name().equals(name));
     }
 
-    /** Whether an error names one of the flags, or a file that is its value. */
-    public boolean appearIn(String error) {
-        return args.stream()
-                .anyMatch(arg ->
-                        error.matches("(?s)(.* )?--?" + Pattern.quote(arg.name()) + "\\b.*")
-                                || (arg.value().matches(".*[./\\\\].*")
-                                        && error.contains(arg.value())));
-    }
-
     /** The values of a flag that takes a list. */
     public List<String> list(String name) {
         return args.stream()

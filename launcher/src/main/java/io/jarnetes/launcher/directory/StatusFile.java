@@ -1,7 +1,9 @@
 package io.jarnetes.launcher.directory;
 
+import io.jarnetes.base.Failure;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.ComponentStatus;
+import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Platform;
 import java.io.IOException;
@@ -11,6 +13,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code jarnetes.status} of a data directory, by which a running control plane tells {@code
@@ -22,26 +27,49 @@ public final class StatusFile {
     private static final String FILE = "jarnetes.status";
     private static final int FIELDS = 5;
 
+    /** ASCII's unit separator precedes each part of a failure. Older releases write no failure. */
+    private static final String PART = "\037";
+
+    /**
+     * @param failure why it last ended; null if it never has, or somebody has started it since
+     */
+    public record Entry(ComponentStatus status, @Nullable Failure failure) {}
+
     private StatusFile() {}
 
-    public static void write(Path dir, List<ComponentStatus> statuses) throws IOException {
+    public static void write(Path dir, List<Entry> entries) throws IOException {
         Path part = dir.resolve(FILE + ".part");
-        Files.write(part, statuses.stream().map(StatusFile::line).toList());
+        Files.write(part, entries.stream().map(StatusFile::line).toList());
         Platform.current().rename(part, dir.resolve(FILE));
     }
 
-    private static String line(ComponentStatus status) {
+    private static String line(Entry entry) {
+        ComponentStatus status = entry.status();
+        Stream<String> parts =
+                entry.failure() instanceof Failure why
+                        ? Stream.of(
+                                status.lastReason(),
+                                why.kind().name(),
+                                why.subject(),
+                                why.cause(),
+                                why.cure())
+                        : Stream.of(status.lastReason());
         return String.join(
                 "\t",
                 status.name(),
                 status.state().name(),
                 String.valueOf(status.restarts()),
                 status.restartAt() == null ? "" : status.restartAt().toString(),
-                status.lastReason().replaceAll("\\R", " "));
+                parts.map(part -> part.replaceAll("\\R|" + PART, " "))
+                        .collect(Collectors.joining(PART)));
+    }
+
+    public static List<ComponentStatus> read(Path dir) {
+        return entries(dir).stream().map(Entry::status).toList();
     }
 
     /** Empty if there is no file. */
-    public static List<ComponentStatus> read(Path dir) {
+    public static List<Entry> entries(Path dir) {
         Path file = dir.resolve(FILE);
         try {
             return Files.readAllLines(file).stream().map(StatusFile::parse).toList();
@@ -55,14 +83,23 @@ public final class StatusFile {
         }
     }
 
-    private static ComponentStatus parse(String line) {
+    private static Entry parse(String line) {
         String[] fields = line.split("\t", FIELDS);
-        return new ComponentStatus(
-                fields[0],
-                ComponentStatus.State.valueOf(fields[1]),
-                Integer.parseInt(fields[2]),
-                fields[4],
-                fields[3].isEmpty() ? null : Instant.parse(fields[3]));
+        String[] parts = fields[4].split(PART, -1);
+        ComponentStatus status =
+                new ComponentStatus(
+                        fields[0],
+                        State.valueOf(fields[1]),
+                        Integer.parseInt(fields[2]),
+                        parts[0],
+                        fields[3].isEmpty() ? null : Instant.parse(fields[3]));
+        if (parts.length > 1) {
+            return new Entry(
+                    status,
+                    new Failure(Failure.Kind.named(parts[1]), parts[2], parts[3], parts[4]));
+        }
+        boolean ended = status.state() == State.WAITING || status.state() == State.FAILED;
+        return new Entry(status, ended ? new Failure(Failure.Kind.OTHER, parts[0]) : null);
     }
 
     static void delete(Path dir) throws IOException {

@@ -28,7 +28,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -296,7 +295,7 @@ public final class MemberStarts implements Switches.NewMembers, AutoCloseable {
     private void retire(String name) {
         components.remove(name);
         members.forget(name);
-        Map<String, String> faults = FaultFile.read(dir);
+        var faults = FaultFile.faults(dir);
         try {
             if (faults.remove(name) != null) {
                 FaultFile.write(dir, faults);

@@ -52,7 +52,8 @@ record Contained(Program program, ContainerRun container) implements Program {
                                     out,
                                     given.stop(),
                                     given.time(),
-                                    given.warnings()));
+                                    given.warnings(),
+                                    given.failures()));
             container.exit(status, given.stop().isDone());
             return status;
         } catch (Exception | Error e) {

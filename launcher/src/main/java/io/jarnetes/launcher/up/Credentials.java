@@ -168,6 +168,12 @@ public final class Credentials {
         }
     }
 
+    /** Whether a file that a component needs is unusable. */
+    boolean areDamaged() {
+        return !cluster.blockingFaults(false).isEmpty()
+                || EncryptionFiles.fault(pki.encryptionConfig()).isPresent();
+    }
+
     boolean hasFaults() {
         return !cluster.faults(false).isEmpty();
     }

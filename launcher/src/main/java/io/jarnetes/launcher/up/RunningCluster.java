@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.up;
 
+import io.jarnetes.base.Failure;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.output.Sentence;
@@ -210,12 +211,13 @@ public final class RunningCluster implements AutoCloseable {
         SpareNodes.notice(options, apiServer(), pki()).ifPresent(progress::notice);
     }
 
-    private void record(List<ComponentStatus> statuses) {
+    private void record(List<StatusFile.Entry> statuses) {
         try {
             StatusFile.write(directory.path(), statuses);
         } catch (IOException e) {
             // If a full disk has ended a component, that error says it all.
-            if (statuses.stream().noneMatch(each -> each.state() == ComponentStatus.State.FAILED)) {
+            if (statuses.stream()
+                    .noneMatch(each -> each.status().state() == ComponentStatus.State.FAILED)) {
                 progress.notice("`status` can't show what has changed: " + Sentence.of(e));
             }
         }
@@ -236,7 +238,8 @@ public final class RunningCluster implements AutoCloseable {
         if (notReady != null) {
             components.surviveFailures((name, error) ->
                     !existing
-                            || (RestartPolicy.blamesFlags(options, name, error)
+                            || (RestartPolicy.blamesFlags(
+                                            options, name, error, credentials::areDamaged)
                                     && (staticPods == null || !staticPods.isEdited(name))));
         }
         if (!directory.isFresh()) {
@@ -326,7 +329,7 @@ public final class RunningCluster implements AutoCloseable {
     }
 
     public CompletableFuture<String> failed() {
-        return components.failed();
+        return components.failed().thenApply(Failure::text);
     }
 
     /** A member's error, if so many have failed for good that etcd has no quorum. */

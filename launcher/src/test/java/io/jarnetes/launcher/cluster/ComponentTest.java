@@ -42,6 +42,6 @@ class ComponentTest {
                     .containsExactlyInAnyOrder(10L, 10L, 1L);
         }
         assertThat(Files.readString(dir.resolve("etcd-1.log"))).endsWith("x\nlast words\n");
-        assertThat(component.reason()).isEqualTo("last words");
+        assertThat(component.failure().text()).isEqualTo("last words");
     }
 }

@@ -3,6 +3,8 @@ package io.jarnetes.launcher.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.base.Failure;
+import io.jarnetes.base.Failure.Kind;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServerTime;
@@ -20,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,7 +44,7 @@ class ComponentsTest {
     private final class Run implements Program {
 
         private final String name;
-        private final CompletableFuture<String> error = new CompletableFuture<>();
+        private final CompletableFuture<Failure> error = new CompletableFuture<>();
 
         Run(String name) {
             this.name = name;
@@ -59,7 +62,8 @@ class ComponentsTest {
                 stopped.add(name);
                 return 0;
             }
-            invocation.err().println(error.join());
+            invocation.failures().accept(error.join());
+            invocation.err().println("E1127 1 1 a.go:1] an error of the shutdown");
             return 1;
         }
     }
@@ -86,7 +90,7 @@ class ComponentsTest {
     void aComponentThatEndsIsRestartedEvenDuringTheStart() throws InterruptedException {
         try (Components components = started(Duration.ZERO, SCHEDULER)) {
             for (int restart = 1; restart <= 3; restart++) {
-                runs.take().error.complete(LOST);
+                runs.take().error.complete(new Failure(Kind.NO_ANSWER, LOST));
                 assertThat(notices.take())
                         .isEqualTo(
                                 "kube-scheduler ended (exit status 1): %s; its log is %s; restarting it in 0 s"
@@ -103,13 +107,13 @@ class ComponentsTest {
     @Test
     void aWaitingComponentCanBeStartedAtOnceOrStoppedForGood() throws InterruptedException {
         try (Components components = started(NEVER, SCHEDULER)) {
-            runs.take().error.complete(LOST);
+            runs.take().error.complete(new Failure(Kind.NO_ANSWER, LOST));
             notices.take();
             assertThat(components.waiting()).containsExactly(SCHEDULER);
             components.start(SCHEDULER);
             components.start(SCHEDULER);
             assertThat(notices.take()).isEqualTo("started kube-scheduler");
-            runs.take().error.complete(LOST);
+            runs.take().error.complete(new Failure(Kind.NO_ANSWER, LOST));
             assertThat(notices.take()).contains("restarting it in 30 s");
             components.stop(SCHEDULER);
             assertThat(components.statuses())
@@ -121,8 +125,8 @@ class ComponentsTest {
     @Test
     void aRefusalEndsTheFirstStart() throws InterruptedException {
         try (Components components = started(Duration.ZERO, SCHEDULER)) {
-            runs.take().error.complete("Error: unknown flag: --x");
-            assertThat(components.failed().join())
+            runs.take().error.complete(new Failure(Kind.FLAG, "Error: unknown flag: --x"));
+            assertThat(components.failed().join().text())
                     .startsWith("kube-scheduler ended (exit status 1): Error: unknown flag: --x;");
         }
         assertThat(runs).isEmpty();
@@ -131,48 +135,49 @@ class ComponentsTest {
     @Test
     void damageWaitsForARepairButAWrongFlagEndsTheStart() throws InterruptedException {
         try (Components components = started(NEVER, "etcd-1", "kube-apiserver", SCHEDULER)) {
-            components.surviveFailures((_, error) -> error.contains("flag"));
-            runs.take().error.complete("0.wal: corrupt at offset 8");
+            components.surviveFailures((_, error) -> error.kind() == Kind.FLAG);
+            runs.take()
+                    .error
+                    .complete(new Failure(Kind.DATA_DAMAGED, "0.wal: corrupt at offset 8"));
             assertThat(notices.take()).contains("corrupt").doesNotContain("restarting");
-            runs.take().error.complete("ca.crt: no such file");
+            runs.take().error.complete(new Failure(Kind.OTHER, "ca.crt: no such file"));
             assertThat(notices.take()).contains("ca.crt", "restarting");
             components.start("etcd-1");
             assertThat(notices.take()).isEqualTo("started etcd-1");
             assertThat(components.failed()).isNotDone();
-            runs.take().error.complete("unknown flag: --x");
-            assertThat(components.failed().join()).contains("--x");
+            runs.take().error.complete(new Failure(Kind.FLAG, "unknown flag: --x"));
+            assertThat(components.failed().join().text()).contains("--x");
         }
     }
 
     @ParameterizedTest
     @CsvSource({
-        "etcd-1, nope=1, flag provided but not defined: -nope, true",
-        "etcd-1, election-timeout=1, the time-out is too short, true",
-        "etcd-1, cert-file=my.crt, tls: open my.crt: no such file, true",
-        "etcd-1, member-x=1, flag provided but not defined: -member-x, true",
-        "etcd-1, snapshot-count=8, 0.wal: corrupt at offset 8, false",
-        "etcd-1, snapshot-count=8, tls: private key does not match public key, false",
-        "kube-scheduler, snapshot-count=8, anything, false"
+        "etcd-1, FLAG, , true, true",
+        "etcd-1, PORT_IN_USE, , false, true",
+        "etcd-1, OTHER, , false, true",
+        "etcd-1, OTHER, , true, false",
+        "etcd-1, OTHER, my.crt, true, true",
+        "etcd-1, OTHER, pki/ca.crt, false, false",
+        "etcd-1, DATA_DAMAGED, , false, false",
+        "etcd-1, DATA_INACCESSIBLE, , false, false",
+        "etcd-1, CANNOT_JOIN, , false, false",
+        "kube-scheduler, FLAG, , false, false"
     })
-    void whatIsBlamedOnAFlagForEtcd(String component, String flag, String error, boolean blamed) {
+    void whatIsBlamedOnAFlagForEtcd(
+            String component,
+            Kind kind,
+            @Nullable String file,
+            boolean keysDamaged,
+            boolean blamed) {
+        String flag = "cert-file=" + dir.resolve("my.crt");
+        String subject = file == null ? "" : dir.resolve(file).toString();
+        Failure error = new Failure(kind, subject, "tls: --cert-file of a member in " + dir, "");
         UpOptions options =
                 UpOptions.usual(dir)
                         .withComponents(
                                 new ComponentOptions(false, Map.of("etcd", List.of(flag)), true));
-        assertThat(RestartPolicy.blamesFlags(options, component, error)).isEqualTo(blamed);
-    }
-
-    @Test
-    void anApiServerThatEtcdRefusesIsRestartedWhateverItsFlags() {
-        UpOptions options =
-                UpOptions.usual(dir)
-                        .withComponents(
-                                new ComponentOptions(
-                                        false, Map.of("kube-apiserver", List.of("v=2")), true));
-        String error =
-                "etcd at https://127.0.0.1:2379 refuses the API server: time ran out after 600 s: etcdserver: permission denied";
-        assertThat(RestartPolicy.blamesFlags(options, "kube-apiserver", error)).isFalse();
-        assertThat(RestartPolicy.next(error, false)).isEqualTo(State.WAITING);
+        assertThat(RestartPolicy.blamesFlags(options, component, error, () -> keysDamaged))
+                .isEqualTo(blamed);
     }
 
     @Test
@@ -191,17 +196,20 @@ class ComponentsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "leaderelection lost, WAITING, WAITING",
-        "etcd at https://127.0.0.1:2379 does not answer: deadline exceeded, WAITING, WAITING",
-        "Shutting down after a fatal error in a controller, WAITING, WAITING",
-        "bind: address already in use, FAILED, WAITING",
-        "the member stops because of a fatal error: db: no space left on device, FAILED, FAILED",
-        "failed to start etcd: 0.wal: corrupt at offset 8, FAILED, FAILED",
-        "the member has been permanently removed from the cluster, REMOVED, REMOVED"
+        "NO_ANSWER, WAITING, WAITING",
+        "REFUSED_BY_ETCD, WAITING, WAITING",
+        "CRASH, WAITING, WAITING",
+        "DATA_VANISHED, WAITING, WAITING",
+        "PORT_IN_USE, FAILED, WAITING",
+        "DATA_MISSING, FAILED, WAITING",
+        "OTHER, FAILED, WAITING",
+        "DISK_UNWRITABLE, FAILED, FAILED",
+        "DATA_DAMAGED, FAILED, FAILED",
+        "REMOVED, REMOVED, REMOVED"
     })
-    void whatCanRecover(String reason, State duringTheStart, State later) {
-        assertThat(RestartPolicy.next(reason, false)).isEqualTo(duringTheStart);
-        assertThat(RestartPolicy.next(reason, true)).isEqualTo(later);
+    void whatCanRecover(Kind kind, State duringTheStart, State later) {
+        assertThat(RestartPolicy.next(kind, () -> false)).isEqualTo(duringTheStart);
+        assertThat(RestartPolicy.next(kind, () -> true)).isEqualTo(later);
     }
 
     @Test

@@ -11,7 +11,6 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Test;
@@ -64,12 +63,6 @@ class LastErrorStreamTest {
     }
 
     @Test
-    void theFatalErrorIsPreferredToThoseOfTheShutdown() throws IOException {
-        assertThat(of("E1127 1 1 a.go:1] leaderelection lost\nE1127 1 1 a.go:1] \"closed\"\n"))
-                .isEqualTo("leaderelection lost");
-    }
-
-    @Test
     void theReasonIsKnownEvenIfTheLogCantBeWritten() throws IOException {
         OutputStream full = OutputStream.nullOutputStream();
         full.close();
@@ -86,7 +79,7 @@ class LastErrorStreamTest {
                         program,
                         dir,
                         new ServerTime());
-        assertThat(component.await(Duration.ofSeconds(60))).isTrue();
+        component.ended().exceptionally(_ -> 1).join();
         return component.exitMessage();
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.base.probe.MemberAction;
 import io.jarnetes.launcher.directory.ChallengeFiles;
+import io.jarnetes.launcher.directory.Fault;
 import io.jarnetes.launcher.directory.FaultFile;
 import io.jarnetes.launcher.directory.Remembered;
 import java.io.IOException;
@@ -13,13 +14,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** No component is started here. */
 class MemberFaultsTest {
 
-    private final List<Map<String, String>> duringRestore = new ArrayList<>();
+    private final List<Map<String, Set<Fault>>> duringRestore = new ArrayList<>();
 
     private MemberFaults faults(Path dir) {
         CommandLines lines = CommandLines.ofLastStart(dir, Remembered.read(dir));
@@ -38,7 +40,7 @@ class MemberFaultsTest {
                         members,
                         components,
                         new Switches(components, lines, _ -> {}),
-                        _ -> duringRestore.add(FaultFile.read(dir)));
+                        _ -> duringRestore.add(FaultFile.faults(dir)));
         return new MemberFaults(controls, dir, "jarnetes");
     }
 
@@ -50,16 +52,16 @@ class MemberFaultsTest {
         faults.act(MemberAction.CUT, "etcd-1");
         assertThatThrownBy(() -> faults.act(MemberAction.MEND, ""))
                 .hasMessageContainingAll("off in a challenge", "challenge hint");
-        assertThat(FaultFile.read(dir)).containsEntry("etcd-1", "cut off");
+        assertThat(FaultFile.faults(dir)).containsEntry("etcd-1", Set.of(Fault.CUT_OFF));
         faults.act(MemberAction.CONNECT, "etcd-1");
-        assertThat(FaultFile.read(dir)).isEmpty();
+        assertThat(FaultFile.faults(dir)).isEmpty();
     }
 
     @Test
     void statusSeesNoOldFaultsWhileARestoreWaitsForTheCluster(@TempDir Path dir) {
         MemberFaults faults = faults(dir);
         faults.act(MemberAction.CUT, "etcd-1");
-        assertThat(FaultFile.read(dir)).containsEntry("etcd-1", "cut off");
+        assertThat(FaultFile.faults(dir)).containsEntry("etcd-1", Set.of(Fault.CUT_OFF));
         faults.restore("staged");
         assertThat(duringRestore).isEqualTo(List.of(Map.of()));
     }

@@ -20,12 +20,18 @@ class StatusTableTest {
         Instant now = Instant.EPOCH;
         StatusFile.write(
                 dir,
-                List.of(
-                        new ComponentStatus("etcd-1", State.RUNNING, 1, "two\nlines", null),
-                        new ComponentStatus("etcd-2", State.REMOVED, 0, "", null),
-                        new ComponentStatus(
-                                "kube-scheduler", State.WAITING, 2, "lost", now.plusMillis(3500)),
-                        new ComponentStatus("node", State.STOPPED, 0, "", null)));
+                Stream.of(
+                                new ComponentStatus("etcd-1", State.RUNNING, 1, "two\nlines", null),
+                                new ComponentStatus("etcd-2", State.REMOVED, 0, "", null),
+                                new ComponentStatus(
+                                        "kube-scheduler",
+                                        State.WAITING,
+                                        2,
+                                        "lost",
+                                        now.plusMillis(3500)),
+                                new ComponentStatus("node", State.STOPPED, 0, "", null))
+                        .map(status -> new StatusFile.Entry(status, null))
+                        .toList());
         List<ComponentHealth> answers =
                 Stream.of("etcd-1", "etcd-2", "kube-scheduler", HealthCheck.NODES)
                         .map(name -> new ComponentHealth(name, true, "ok", "no", "v", "url"))

@@ -4,9 +4,12 @@ import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.apiserver.server.storage.Storage;
 import io.jarnetes.apiserver.server.storage.etcd.EtcdConnection;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
+import io.jarnetes.base.Failure;
 import io.jarnetes.base.Load;
+import io.jarnetes.base.StartException;
 import io.jarnetes.base.Watchdog;
 import io.jarnetes.base.log.Log;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -18,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
 
 /** Waits at the start until etcd answers, and begins to follow it. */
 final class EtcdStart {
@@ -78,20 +82,22 @@ final class EtcdStart {
                 if (stop.isDone()) {
                     continue;
                 }
+                Obstacle obstacle = Obstacle.of(e);
                 if (timeout.isOver()) {
-                    throw new IOException(
-                            "etcd at "
-                                    + endpoints
-                                    + (e.isRefusal()
-                                            ? " refuses the API server"
-                                            : " does not answer")
-                                    + ": time ran out after "
-                                    + timeout.waited().toSeconds()
-                                    + " s: "
-                                    + e.getMessage(),
-                            e);
+                    String text =
+                            "etcd at %s %s: time ran out after %d s: %s"
+                                    .formatted(
+                                            endpoints,
+                                            obstacle.outcome,
+                                            timeout.waited().toSeconds(),
+                                            e.getMessage());
+                    Failure.Kind kind =
+                            obstacle == Obstacle.SILENCE
+                                    ? Failure.Kind.NO_ANSWER
+                                    : Failure.Kind.REFUSED_BY_ETCD;
+                    throw new StartException(new Failure(kind, text), e);
                 }
-                String warning = warning(e);
+                String warning = "Waiting for etcd, " + obstacle.warning;
                 if (System.nanoTime() - began > SILENCE.toNanos() && warned.add(warning)) {
                     log.error(warning, "endpoints", endpoints, "err", e.getMessage());
                 }
@@ -100,14 +106,30 @@ final class EtcdStart {
         }
     }
 
-    private static String warning(StorageException failure) {
-        if (failure.isRefusal()) {
-            return "Waiting for etcd, which refuses the API server's requests";
+    enum Obstacle {
+        REFUSAL("refuses the API server", "which refuses the API server's requests"),
+        TLS(
+                "fails the TLS handshake",
+                "because the TLS handshake fails: check --etcd-cafile, --etcd-certfile and --etcd-keyfile"),
+        SILENCE("does not answer", "which doesn't answer: start it, or correct --etcd-servers");
+
+        private final String outcome;
+        private final String warning;
+
+        Obstacle(String outcome, String warning) {
+            this.outcome = outcome;
+            this.warning = warning;
         }
-        if (String.valueOf(failure.getMessage()).contains(" tls: ")) {
-            return "Waiting for etcd, because the TLS handshake fails: check --etcd-cafile, --etcd-certfile and --etcd-keyfile";
+
+        static Obstacle of(StorageException failure) {
+            for (Throwable each = failure; each != null; each = each.getCause()) {
+                if (each instanceof SSLException
+                        && !(each instanceof SslHandshakeTimeoutException)) {
+                    return TLS;
+                }
+            }
+            return failure.isRefusal() ? REFUSAL : SILENCE;
         }
-        return "Waiting for etcd, which doesn't answer: start it, or correct --etcd-servers";
     }
 
     private static void pause() throws IOException {

@@ -7,6 +7,7 @@ import io.jarnetes.apiserver.server.overrides.Overrides;
 import io.jarnetes.apiserver.server.routes.ServerVersion;
 import io.jarnetes.apiserver.server.storage.Storage;
 import io.jarnetes.apiserver.server.storage.etcd.EtcdConnection;
+import io.jarnetes.base.Failure;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServiceManager;
@@ -91,7 +92,7 @@ public final class KubeApiserver implements Program {
         try {
             flags.parse(invocation.args());
         } catch (FlagException e) {
-            invocation.err().println("Error: " + e.getMessage());
+            invocation.refuse("Error: ", e);
             return 1;
         }
         if (flags.versionAsked()) {
@@ -151,12 +152,11 @@ public final class KubeApiserver implements Program {
                         log)) {
             started = server;
             notifyServiceManager(invocation, log);
-            return awaitEnd(invocation.stop(), server.failure(), log);
+            return awaitEnd(invocation, server.failure(), log);
         } catch (InterruptedIOException e) {
             log.info("[graceful-termination] " + e.getMessage());
         } catch (IllegalArgumentException | TlsException | IOException e) {
-            log.error("command failed", "err", message(e));
-            return 1;
+            return invocation.commandFailed(log, e, message(e));
         } catch (OutOfMemoryError e) {
             // There may be no memory left for a message or an orderly stop.
             return 1;
@@ -165,15 +165,17 @@ public final class KubeApiserver implements Program {
     }
 
     /** Waits until the server is told to stop or can't go on, and returns the exit status. */
-    static int awaitEnd(
-            CompletableFuture<Void> stop, CompletableFuture<Throwable> failure, Log log) {
-        CompletableFuture.anyOf(stop, failure).join();
+    static int awaitEnd(Invocation invocation, CompletableFuture<Throwable> failure, Log log) {
+        CompletableFuture.anyOf(invocation.stop(), failure).join();
         Throwable cause = failure.getNow(null);
         if (cause == null) {
             log.info("[graceful-termination] shutdown event");
             return 0;
         }
-        log.log(Log.Level.FATAL, "Shutting down after a fatal error", "err", cause.toString());
+        String message = "Shutting down after a fatal error";
+        log.log(Log.Level.FATAL, message, "err", cause.toString());
+        String text = KlogLog.entry(message, "err", cause.toString());
+        invocation.failures().accept(Failure.of(cause).afterStart().worded(text));
         return 1;
     }
 

@@ -139,7 +139,11 @@ class KubeApiserverTest {
         PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
         CompletableFuture<Throwable> failure =
                 CompletableFuture.completedFuture(new OutOfMemoryError("Java heap space"));
-        assertThat(KubeApiserver.awaitEnd(stop, failure, new KlogLog(out, false, 0, "a.go:1")))
+        assertThat(
+                        KubeApiserver.awaitEnd(
+                                new Invocation(List.of(), Map.of(), out, out, stop),
+                                failure,
+                                new KlogLog(out, false, 0, "a.go:1")))
                 .isEqualTo(1);
         assertThat(output.toString(StandardCharsets.UTF_8))
                 .matches(

@@ -60,6 +60,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * ends by {@link #close} or by itself, which {@link #failure} reports.
  */
 public final class EtcdServer implements AutoCloseable {
+    /** The message under which a {@link #failure} is logged. */
+    public static final String FATAL_ERROR = "the member stops because of a fatal error";
+
     private static final long HAND_OVER_MILLIS = 500;
     private static final long WATCHDOG_MILLIS = 1_000;
 
@@ -299,7 +302,7 @@ public final class EtcdServer implements AutoCloseable {
             log.warn("server error", "error", cause.getMessage());
             log.warn("data-dir used by this member must be removed");
         } else {
-            log.log(Log.Level.FATAL, "the member stops because of a fatal error", "error", cause);
+            log.log(Log.Level.FATAL, FATAL_ERROR, "error", cause);
         }
     }
 

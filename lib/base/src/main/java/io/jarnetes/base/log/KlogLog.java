@@ -53,16 +53,18 @@ public final class KlogLog extends LineLog {
         line.append(TIME.format(clock.instant().atZone(clock.getZone())));
         line.append(String.format(" %7d ", ProcessHandle.current().pid()));
         line.append(caller).append("] ");
-        line.append(GoQuote.of(message));
-        textPairs(line, pairs);
+        line.append(entry(message, pairs));
     }
 
-    private static void textPairs(StringBuilder line, @Nullable Object[] pairs) {
+    /** A text line without its header. */
+    public static String entry(String message, @Nullable Object... pairs) {
+        StringBuilder line = new StringBuilder(GoQuote.of(message));
         for (int i = 0; i < pairs.length; i += 2) {
             Object value = i + 1 < pairs.length ? pairs[i + 1] : "(MISSING)";
             line.append(' ').append(pairs[i]).append('=');
             LogValue.json(line, value);
         }
+        return line.toString();
     }
 
     private void json(StringBuilder line, Level level, String message, @Nullable Object[] pairs) {

@@ -1,7 +1,9 @@
 package io.jarnetes.kubeclient.component;
 
+import io.jarnetes.base.Failure;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.KubernetesBuild;
+import io.jarnetes.base.StartException;
 import io.jarnetes.base.compatibility.EffectiveVersion;
 import io.jarnetes.base.compatibility.VersionFlags;
 import io.jarnetes.base.flags.Flag;
@@ -158,8 +160,8 @@ public final class ComponentFlags {
                             .map(word -> word.equals("--version") ? "--version=true" : word)
                             .toList());
         } catch (FlagException e) {
-            invocation.err().print(usage());
-            invocation.err().println("\nError: " + e.getMessage());
+            invocation.err().print(usage() + "\n");
+            invocation.refuse("Error: ", e);
             return Optional.of(1);
         }
         if (version.changed() && !version.get().equals("false")) {
@@ -273,11 +275,16 @@ public final class ComponentFlags {
                     "invalid configuration: neither --kubeconfig nor --master is given: say where"
                             + " the apiserver is and who this program is to it");
         }
-        if (!Files.exists(Path.of(file))) {
-            throw new IOException("stat " + file + ": no such file or directory");
+        try {
+            if (!Files.exists(Path.of(file))) {
+                throw new IOException("stat " + file + ": no such file or directory");
+            }
+            KubeConfig config = KubeConfig.load(Path.of(file), log);
+            return master.get().isEmpty() ? config : config.withServer(master.get());
+        } catch (IOException e) {
+            throw new StartException(
+                    new Failure(Failure.Kind.OTHER, file, String.valueOf(e.getMessage()), ""), e);
         }
-        KubeConfig config = KubeConfig.load(Path.of(file), log);
-        return master.get().isEmpty() ? config : config.withServer(master.get());
     }
 
     /** The serving configuration; null with {@code --secure-port=0}. */

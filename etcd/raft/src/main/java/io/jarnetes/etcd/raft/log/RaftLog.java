@@ -201,12 +201,7 @@ public final class RaftLog {
             return;
         }
         if (lastIndex() < index) {
-            throw new IllegalStateException(
-                    "tocommit("
-                            + index
-                            + ") is out of range [lastIndex("
-                            + lastIndex()
-                            + ")]. Was the raft log corrupted, truncated, or lost?");
+            throw new LostEntriesException(index, lastIndex());
         }
         committed = index;
     }

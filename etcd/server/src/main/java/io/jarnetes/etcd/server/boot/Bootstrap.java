@@ -1,5 +1,7 @@
 package io.jarnetes.etcd.server.boot;
 
+import io.jarnetes.base.Failure;
+import io.jarnetes.base.log.Failures;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.proto.etcdserverpb.Metadata;
 import io.jarnetes.etcd.raft.log.MemoryStorage;
@@ -89,7 +91,14 @@ public final class Bootstrap {
                             + config.walPath()
                             + " contains no write-ahead log");
         }
-        return config.cluster().existing() ? join() : startNew();
+        if (!config.cluster().existing()) {
+            return startNew();
+        }
+        try {
+            return join();
+        } catch (BootException e) {
+            throw new BootException(Failure.Kind.CANNOT_JOIN, Failures.text(e), "");
+        }
     }
 
     /**
@@ -175,10 +184,11 @@ public final class Bootstrap {
         for (Member member : found.members()) {
             if (member.id() == self.id() && member.started() && !member.clientUrls().isEmpty()) {
                 throw new BootException(
+                        Failure.Kind.DATA_MISSING,
                         "member "
                                 + Ids.hex(self.id())
-                                + " has already been bootstrapped: its data directory was lost;"
-                                + " remove it from the cluster (etcdctl member remove), add it"
+                                + " has already been bootstrapped: its data directory was lost",
+                        "remove it from the cluster (etcdctl member remove), add it"
                                 + " again (member add) and start it with"
                                 + " --initial-cluster-state=existing");
             }

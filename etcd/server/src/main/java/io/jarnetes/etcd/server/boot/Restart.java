@@ -1,6 +1,7 @@
 package io.jarnetes.etcd.server.boot;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.jarnetes.base.Failure;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.proto.etcdserverpb.Metadata;
 import io.jarnetes.etcd.raft.log.MemoryStorage;
@@ -214,11 +215,13 @@ final class Restart {
         long index = snapshot.metadata().index();
         if (backend.consistentIndex() < index) {
             throw new BootException(
+                    Failure.Kind.DATA_DAMAGED,
                     "failed to find database snapshot file (snap: snapshot file doesn't exist): the database ends at entry "
                             + backend.consistentIndex()
                             + ", but the log continues from a snapshot at entry "
                             + index
-                            + ": db and wal belong to different members; restore from a snapshot");
+                            + ": db and wal belong to different members",
+                    "restore from a snapshot");
         }
     }
 
@@ -239,8 +242,8 @@ final class Restart {
         try {
             return Metadata.parseFrom(contents.metadata());
         } catch (InvalidProtocolBufferException e) {
-            throw new BootException(
-                    "the log in " + config.walPath() + " has no readable metadata record", e);
+            String cause = "the log in " + config.walPath() + " has no readable metadata record";
+            throw new BootException(new Failure(Failure.Kind.DATA_DAMAGED, cause), e);
         }
     }
 }

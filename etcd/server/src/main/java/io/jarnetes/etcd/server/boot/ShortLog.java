@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server.boot;
 
+import io.jarnetes.base.Failure;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.raft.log.MemoryStorage;
 import io.jarnetes.etcd.raft.message.Entry;
@@ -40,12 +41,13 @@ record ShortLog(Stores stores, MemoryStorage storage, Log log) {
                 || !cluster.roster().knows(cluster.localId())
                 || (stores.v2() != null && V2Keys.exist(storage.snapshot(), entries))) {
             throw new BootException(
+                    Failure.Kind.DATA_DAMAGED,
                     "the database ends at entry "
                             + index
                             + ", but the log at entry "
                             + storage.lastIndex()
-                            + ": the log has lost entries; restore from a snapshot, or remove the"
-                            + " member and add it again");
+                            + ": the log has lost entries",
+                    "restore from a snapshot, or remove the member and add it again");
         }
         log.warn(
                 "the write-ahead log has lost entries; continuing from the database",

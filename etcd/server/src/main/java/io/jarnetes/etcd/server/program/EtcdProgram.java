@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server.program;
 
+import io.jarnetes.base.Failure;
 import io.jarnetes.base.GoPlatform;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
@@ -77,7 +78,7 @@ public final class EtcdProgram implements Program {
             flags.requireKnown();
             flags.requireUnsigned();
         } catch (FlagException e) {
-            invocation.err().println(e.getMessage());
+            invocation.refuse("", e);
             invocation.err().println("Usage: etcd [flags]; etcd --help lists them.");
             return 2;
         }
@@ -136,8 +137,7 @@ public final class EtcdProgram implements Program {
             }
             config = new ConfigFromFlags(flags, extras, early).config();
         } catch (BootException | DiskException e) {
-            early.log(Log.Level.FATAL, "failed to verify flags", "error", e);
-            return 1;
+            return fail(invocation, early, "failed to verify flags", e);
         }
         try (EtcdLog log = EtcdLog.open(flags.logs, invocation)) {
             new StartLog(flags, config, log.log()).write(invocation);
@@ -237,15 +237,21 @@ public final class EtcdProgram implements Program {
             CompletableFuture.anyOf(stop, server.failure()).get();
             if (server.failure().isDone()) {
                 Throwable cause = server.failure().getNow(new IllegalStateException());
-                boolean removed = cause instanceof RemovedException;
-                return removed ? 0 : 1;
+                Failure failure = MemberFailures.of(EtcdServer.FATAL_ERROR, cause).afterStart();
+                invocation.failures().accept(failure);
+                return cause instanceof RemovedException ? 0 : 1;
             }
             log.info("received signal; shutting down");
             return 0;
         } catch (ExecutionException e) {
-            log.log(Log.Level.FATAL, "failed to start etcd", "error", e.getCause());
-            return 1;
+            return fail(invocation, log, "failed to start etcd", starting.exceptionNow());
         }
+    }
+
+    private static int fail(Invocation invocation, Log log, String message, Throwable error) {
+        log.log(Log.Level.FATAL, message, "error", error);
+        invocation.failures().accept(MemberFailures.of(message, error));
+        return 1;
     }
 
     private CompletableFuture<EtcdServer> starting(

@@ -14,7 +14,7 @@ public final class CorruptFileException extends DiskException {
      * @param advice what the operator can do
      */
     public CorruptFileException(Path path, long offset, String found, String advice) {
-        super(path, "corrupt at offset " + offset + ": " + found + "; " + advice);
+        super(path.toString(), "corrupt at offset " + offset + ": " + found, advice);
         this.found = found;
     }
 

@@ -9,17 +9,33 @@ import java.nio.file.Path;
 public class DiskException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    private final String file;
+    private final String advice;
+
     /** An operation that the system refused. */
     public DiskException(Path path, String message, Throwable cause) {
         super(path + ": " + message, cause);
+        this.file = path.toString();
+        this.advice = "";
     }
 
     /** An operation that the file's state doesn't allow. */
     public DiskException(Path path, String message) {
-        super(path + ": " + message);
+        this(path.toString(), message, "");
     }
 
-    DiskException(String message) {
-        super(message);
+    DiskException(String file, String message, String advice) {
+        super(file + ": " + message + (advice.isEmpty() ? "" : "; " + advice));
+        this.file = file;
+        this.advice = advice;
+    }
+
+    public final String file() {
+        return file;
+    }
+
+    /** The end of the message, which helps the operator; may be empty. */
+    public final String advice() {
+        return advice;
     }
 }

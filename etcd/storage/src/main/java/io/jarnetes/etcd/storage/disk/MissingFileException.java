@@ -9,11 +9,11 @@ public final class MissingFileException extends DiskException {
 
     /** The file that is missing, and what it is needed for. */
     public MissingFileException(Path path, String neededFor) {
-        super(path, "no such file; " + neededFor);
+        super(path.toString(), "no such file", neededFor);
     }
 
     /** No file fits a pattern such as {@code *.wal}, which Windows doesn't allow in a path. */
     public MissingFileException(Path directory, String pattern, String neededFor) {
-        super(directory + File.separator + pattern + ": no such file; " + neededFor);
+        super(directory + File.separator + pattern, "no such file", neededFor);
     }
 }
