@@ -1,9 +1,9 @@
 package io.jarnetes.launcher.challenge;
 
 import io.jarnetes.base.output.Sentence;
+import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.challenge.format.Page;
 import io.jarnetes.launcher.challenge.format.Text;
-import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.PrivateFile;
 import io.jarnetes.launcher.text.UserException;

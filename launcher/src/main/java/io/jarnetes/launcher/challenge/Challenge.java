@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.challenge;
 
 import io.jarnetes.console.lessons.Language;
+import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.challenge.format.Entry;
 import io.jarnetes.launcher.challenge.format.Folder;
 import io.jarnetes.launcher.challenge.format.Page;
@@ -9,7 +10,6 @@ import io.jarnetes.launcher.challenge.format.Text;
 import io.jarnetes.launcher.challenge.goals.Goals;
 import io.jarnetes.launcher.challenge.setup.ClusterSpec;
 import io.jarnetes.launcher.challenge.setup.Steps;
-import io.jarnetes.launcher.directory.ChallengeFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;

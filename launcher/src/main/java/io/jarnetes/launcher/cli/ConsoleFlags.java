@@ -1,10 +1,8 @@
 package io.jarnetes.launcher.cli;
 
 import io.jarnetes.base.flags.Flag;
-import io.jarnetes.launcher.cluster.UpConsole;
-import io.jarnetes.launcher.cluster.UpConsole.Choice;
-import io.jarnetes.launcher.cluster.UpConsole.Mode;
-import io.jarnetes.launcher.status.ConsoleFindings;
+import io.jarnetes.launcher.cli.UpConsole.Choice;
+import io.jarnetes.launcher.cli.UpConsole.Mode;
 import io.jarnetes.launcher.text.UserException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -4,6 +4,7 @@ import io.jarnetes.base.log.Log;
 import io.jarnetes.base.probe.ChallengeProbe;
 import io.jarnetes.base.probe.MemberAction;
 import io.jarnetes.console.Console;
+import io.jarnetes.launcher.challenge.running.GoalLines;
 import io.jarnetes.launcher.directory.PrivateFile;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.net.server.ResponseWriter;

@@ -8,7 +8,7 @@ import io.jarnetes.base.probe.ProbeEvent;
 import io.jarnetes.base.probe.Tap;
 import io.jarnetes.etcd.server.probe.MemberProbe;
 import io.jarnetes.launcher.ComponentStatus;
-import io.jarnetes.launcher.directory.ChallengeFiles;
+import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.Fault;
 import io.jarnetes.launcher.directory.FaultFile;

@@ -3,7 +3,7 @@ package io.jarnetes.launcher.cluster;
 import io.jarnetes.base.Failure;
 import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.directory.ChallengeFiles;
+import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.directory.MemberSlot;
 import java.nio.file.Path;
 import java.util.function.BooleanSupplier;

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DirectoryLock implements AutoCloseable {
 
-    static final String FILE = "jarnetes.lock";
+    public static final String FILE = "jarnetes.lock";
 
     private static final long HELD = 0;
     private static final long READY = 1;
@@ -44,7 +44,7 @@ public final class DirectoryLock implements AutoCloseable {
     }
 
     /** Takes the lock; returns empty if a running control plane has it. */
-    static Optional<DirectoryLock> take(Path dir) throws IOException {
+    public static Optional<DirectoryLock> take(Path dir) throws IOException {
         if (isHeldUnseen(dir)) {
             return Optional.empty();
         }

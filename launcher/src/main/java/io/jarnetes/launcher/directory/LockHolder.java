@@ -29,9 +29,9 @@ import java.util.function.Supplier;
  * the directory. It outlasts a crash, so it counts only while that process lives or the cluster's
  * ports answer.
  */
-final class LockHolder {
+public final class LockHolder {
 
-    static final String FILE = "jarnetes.holder";
+    public static final String FILE = "jarnetes.holder";
 
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(2);
     private static final Duration WRITE_LIMIT = Duration.ofSeconds(3);

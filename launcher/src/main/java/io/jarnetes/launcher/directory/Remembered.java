@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  */
 public final class Remembered {
 
-    static final String FILE = "jarnetes.properties";
+    public static final String FILE = "jarnetes.properties";
 
     private static final String MEMBERS = "members";
     private static final String PEER_PORTS = "etcd-peer-ports";

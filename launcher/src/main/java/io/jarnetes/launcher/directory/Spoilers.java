@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.directory;
 
+import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.manifests.ManifestReview;
 import io.jarnetes.launcher.text.ShellSyntax;
 import java.nio.file.Path;

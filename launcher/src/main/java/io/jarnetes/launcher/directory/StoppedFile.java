@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.directory;
 
 import io.jarnetes.base.output.Sentence;
+import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,11 +1,11 @@
 package io.jarnetes.launcher.members;
 
 import io.jarnetes.etcd.storage.membership.Member;
+import io.jarnetes.launcher.advice.Cures;
+import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.cluster.CommandLines;
-import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.directory.MemberFile.Advice;
 import io.jarnetes.launcher.directory.MemberList;
-import io.jarnetes.launcher.status.Cures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -11,6 +11,7 @@ import io.jarnetes.etcd.client.kv.Keys;
 import io.jarnetes.etcd.client.kv.Op;
 import io.jarnetes.etcd.client.kv.OpResult;
 import io.jarnetes.etcd.client.kv.RangeOptions;
+import io.jarnetes.launcher.cluster.Activities;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
 import io.jarnetes.pki.PkiDirectory;

@@ -10,6 +10,7 @@ import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.ExtraArgs;
 import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.directory.Staging;
 import io.jarnetes.launcher.directory.Swap;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
@@ -113,13 +114,14 @@ public final class SavedCluster implements AutoCloseable {
         long bump = REVISION_MARGIN + Math.max(0, seen - revision());
         try (Steps steps = new Steps(invocation)) {
             steps.begin("Writing the members' data");
-            return staging.fill(
-                    backup.database(),
-                    bump,
-                    clearedAlarms().isPresent(),
-                    keys,
-                    CommandLines.ofLastStart(dir, remembered),
-                    invocation);
+            return new RestoredMembers(dir, staging.name())
+                    .fill(
+                            backup.database(),
+                            bump,
+                            clearedAlarms().isPresent(),
+                            keys,
+                            CommandLines.ofLastStart(dir, remembered),
+                            invocation);
         } catch (RuntimeException e) {
             throw explained(e);
         }

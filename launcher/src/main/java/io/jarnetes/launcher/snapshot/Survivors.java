@@ -11,6 +11,7 @@ import io.jarnetes.inspect.TemporaryFolder;
 import io.jarnetes.inspect.backup.Backup;
 import io.jarnetes.launcher.cluster.CommandLines.Member;
 import io.jarnetes.launcher.directory.MemberData;
+import io.jarnetes.launcher.members.OneCluster;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;

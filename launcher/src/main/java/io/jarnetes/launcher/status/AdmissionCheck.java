@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.status;
 
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.launcher.advice.Finding;
 import io.jarnetes.launcher.network.Answer;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,6 +2,7 @@ package io.jarnetes.launcher.status;
 
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.ComponentStatus.State;
+import io.jarnetes.launcher.advice.Finding;
 import io.jarnetes.launcher.cluster.Switches;
 import io.jarnetes.launcher.cluster.WorkerLines;
 import io.jarnetes.launcher.directory.MemberSlot;

@@ -1,11 +1,12 @@
 package io.jarnetes.launcher.status;
 
 import io.jarnetes.kubemodel.Json;
+import io.jarnetes.launcher.advice.Finding;
+import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.cluster.ComponentHealth;
 import io.jarnetes.launcher.cluster.MemberAnswers;
 import io.jarnetes.launcher.cluster.StatusTable;
 import io.jarnetes.launcher.cluster.Survey;
-import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.keys.ClusterPki;

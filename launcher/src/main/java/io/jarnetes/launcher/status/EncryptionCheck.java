@@ -1,6 +1,8 @@
 package io.jarnetes.launcher.status;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
+import io.jarnetes.launcher.advice.Cures;
+import io.jarnetes.launcher.advice.Finding;
 import io.jarnetes.launcher.cluster.MemberAnswers;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.keys.ClusterPki;

@@ -3,6 +3,8 @@ package io.jarnetes.launcher.status;
 import io.jarnetes.etcd.ctl.client.ClientException;
 import io.jarnetes.etcd.ctl.client.StoreProbe;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.launcher.advice.Cures;
+import io.jarnetes.launcher.advice.Finding;
 import io.jarnetes.launcher.cluster.MemberAnswers;
 import io.jarnetes.launcher.directory.MemberList;
 import io.jarnetes.text.pem.TlsException;

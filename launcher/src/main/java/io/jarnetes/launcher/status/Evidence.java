@@ -2,6 +2,7 @@ package io.jarnetes.launcher.status;
 
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.ComponentStatus.State;
+import io.jarnetes.launcher.advice.Cures;
 import io.jarnetes.launcher.cluster.ComponentHealth;
 import io.jarnetes.launcher.cluster.HealthCheck;
 import io.jarnetes.launcher.cluster.StatusTable;

@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.status;
 
+import io.jarnetes.launcher.advice.Finding;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

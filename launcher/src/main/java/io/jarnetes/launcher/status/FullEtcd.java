@@ -3,6 +3,8 @@ package io.jarnetes.launcher.status;
 import io.jarnetes.etcd.ctl.client.ClientException;
 import io.jarnetes.etcd.ctl.client.StoreProbe;
 import io.jarnetes.etcd.ctl.text.Humanize;
+import io.jarnetes.launcher.advice.Cures;
+import io.jarnetes.launcher.advice.Finding;
 import io.jarnetes.launcher.cluster.MemberAnswers;
 import io.jarnetes.launcher.network.Answer;
 import io.jarnetes.launcher.text.ShellSyntax;

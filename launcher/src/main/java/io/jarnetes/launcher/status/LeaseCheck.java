@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.status;
 
 import io.jarnetes.kubemodel.objects.Lease;
+import io.jarnetes.launcher.advice.Finding;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.LeaderLease;
 import io.jarnetes.launcher.network.Answer;

@@ -2,6 +2,7 @@ package io.jarnetes.launcher.status;
 
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.ComponentStatus.State;
+import io.jarnetes.launcher.advice.Finding;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.LeaderLease;
 import io.jarnetes.launcher.directory.MemberList;

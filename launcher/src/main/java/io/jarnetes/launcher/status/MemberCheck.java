@@ -4,6 +4,8 @@ import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.advice.Cures;
+import io.jarnetes.launcher.advice.Finding;
 import io.jarnetes.launcher.cluster.MemberAnswers;
 import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.directory.MemberFile;

@@ -3,6 +3,7 @@ package io.jarnetes.launcher.status;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Taint;
 import io.jarnetes.kubemodel.objects.Node;
+import io.jarnetes.launcher.advice.Finding;
 import io.jarnetes.launcher.cluster.HealthCheck;
 import io.jarnetes.launcher.cluster.Survey;
 import io.jarnetes.launcher.cluster.Switches;

@@ -3,6 +3,7 @@ package io.jarnetes.launcher.status;
 import io.jarnetes.apiserver.server.routes.HealthPaths;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.launcher.advice.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,5 +1,7 @@
 package io.jarnetes.launcher.status;
 
+import io.jarnetes.launcher.advice.Cures;
+import io.jarnetes.launcher.advice.Finding;
 import io.jarnetes.launcher.cluster.ComponentHealth;
 import java.nio.file.Path;
 import java.util.List;

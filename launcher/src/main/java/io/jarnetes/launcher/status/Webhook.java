@@ -1,8 +1,10 @@
 package io.jarnetes.launcher.status;
 
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.launcher.advice.Cures;
+import io.jarnetes.launcher.advice.Finding;
+import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.cluster.Survey;
-import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.network.Answer;
 import io.jarnetes.net.dial.SocketDialer;
 import java.io.IOException;

@@ -2,14 +2,14 @@ package io.jarnetes.launcher.up;
 
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.advice.Cures;
+import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.cluster.CommandLines;
-import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.directory.LabContainer;
 import io.jarnetes.launcher.keys.ClusterPki;
 import io.jarnetes.launcher.keys.EncryptionFiles;
 import io.jarnetes.launcher.network.BindAddress;
 import io.jarnetes.launcher.network.Hosts;
-import io.jarnetes.launcher.status.Cures;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.pki.PkiCheck;
 import io.jarnetes.pki.PkiDirectory;

@@ -1,8 +1,8 @@
 package io.jarnetes.launcher.up;
 
 import io.jarnetes.etcd.ctl.etcdctl.session.UpVariables;
-import io.jarnetes.launcher.directory.ChallengeContainer;
-import io.jarnetes.launcher.directory.ChallengeFiles;
+import io.jarnetes.launcher.challenge.files.ChallengeContainer;
+import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.os.UserShell;

@@ -1,7 +1,7 @@
 package io.jarnetes.launcher.up;
 
 import io.jarnetes.base.Program;
-import io.jarnetes.launcher.reset.Activities;
+import io.jarnetes.launcher.cluster.Activities;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
 import java.time.Duration;
@@ -14,7 +14,7 @@ import java.util.concurrent.locks.LockSupport;
  * rules of the ClusterRole {@code view} and the default StorageClass. It asks whether they are at
  * rest, because a list of objects would depend on every flag that switches something off.
  */
-final class FirstWrites {
+public final class FirstWrites {
 
     private static final Duration NEW_LIMIT = Duration.ofSeconds(10);
 
@@ -26,7 +26,8 @@ final class FirstWrites {
     private FirstWrites() {}
 
     /** Returns false if time runs out first. */
-    static boolean await(List<Program> running, boolean existing, CompletableFuture<?> stop) {
+    public static boolean await(
+            List<Program> running, boolean existing, CompletableFuture<?> stop) {
         Duration limit = existing ? EXISTING_LIMIT : NEW_LIMIT;
         Activities activities = new Activities(running, limit);
         ProgressTimeout timeout = new ProgressTimeout(limit);

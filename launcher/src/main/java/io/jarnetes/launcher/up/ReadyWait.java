@@ -4,6 +4,8 @@ import io.jarnetes.base.Load;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.advice.Cures;
+import io.jarnetes.launcher.advice.Finding;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.Components;
 import io.jarnetes.launcher.cluster.EtcdProbe;
@@ -12,9 +14,7 @@ import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.network.Answer;
 import io.jarnetes.launcher.network.ApiProbe;
-import io.jarnetes.launcher.status.Cures;
 import io.jarnetes.launcher.status.Diagnosis;
-import io.jarnetes.launcher.status.Finding;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.text.pem.TlsException;
@@ -178,7 +178,7 @@ public record ReadyWait(
     }
 
     /** Ends a wait with an error as soon as a cause is known. */
-    static Consumer<String> failWith(String prefix) {
+    public static Consumer<String> failWith(String prefix) {
         return causes -> {
             throw new UserException(prefix + "the control plane can't become ready:\n" + causes);
         };

@@ -3,7 +3,7 @@ package io.jarnetes.launcher.up;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.ServiceManager;
 import io.jarnetes.base.output.Terminal;
-import io.jarnetes.launcher.directory.ChallengeFiles;
+import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.directory.RepairFile;
 import io.jarnetes.launcher.status.Diagnosis;
 import io.jarnetes.launcher.text.CommandName;

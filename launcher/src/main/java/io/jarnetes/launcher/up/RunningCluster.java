@@ -8,7 +8,10 @@ import io.jarnetes.base.probe.Tap;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.challenge.files.ChallengeFiles;
+import io.jarnetes.launcher.challenge.running.RunningChallenge;
 import io.jarnetes.launcher.challenge.setup.Stage;
+import io.jarnetes.launcher.cli.UpConsole;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.Component;
 import io.jarnetes.launcher.cluster.Components;
@@ -16,8 +19,6 @@ import io.jarnetes.launcher.cluster.Controls;
 import io.jarnetes.launcher.cluster.EtcdMembers;
 import io.jarnetes.launcher.cluster.RestartPolicy;
 import io.jarnetes.launcher.cluster.Switches;
-import io.jarnetes.launcher.cluster.UpConsole;
-import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.LabContainer;
 import io.jarnetes.launcher.directory.StatusFile;
@@ -357,7 +358,7 @@ public final class RunningCluster implements AutoCloseable {
         switches.start(name);
     }
 
-    Tap tap() {
+    public Tap tap() {
         return members.tap();
     }
 

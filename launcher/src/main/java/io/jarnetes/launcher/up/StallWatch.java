@@ -3,10 +3,10 @@ package io.jarnetes.launcher.up;
 import io.jarnetes.base.Load;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.Progress;
+import io.jarnetes.launcher.advice.Finding;
 import io.jarnetes.launcher.cluster.Components;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.status.Diagnosis;
-import io.jarnetes.launcher.status.Finding;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
 import io.jarnetes.launcher.timeout.StopSignal;
 import java.lang.management.ManagementFactory;
@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  * Follows the progress of a start, and looks for the cause when it stalls. It has its own thread,
  * because a check of readiness can wait half a minute for a broken cluster.
  */
-final class StallWatch implements Progress, AutoCloseable {
+public final class StallWatch implements Progress, AutoCloseable {
 
     /** How long a start may stall without a known cause. */
     private static final Duration STALL_LIMIT = Duration.ofSeconds(180);
@@ -35,7 +35,7 @@ final class StallWatch implements Progress, AutoCloseable {
     private static final int CONCURRENT_DIAGNOSES = 2;
 
     /** Class loading counts as progress: it continues in a slow start, and stops in a stuck one. */
-    static final int CLASSES_OF_PROGRESS = 200;
+    public static final int CLASSES_OF_PROGRESS = 200;
 
     private final Path dir;
     private final Components components;
@@ -167,7 +167,7 @@ final class StallWatch implements Progress, AutoCloseable {
         return error.isEmpty() ? "" : "; the last error: " + error;
     }
 
-    static long loadedClasses() {
+    public static long loadedClasses() {
         return ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount();
     }
 

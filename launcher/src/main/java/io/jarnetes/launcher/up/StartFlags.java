@@ -3,7 +3,7 @@ package io.jarnetes.launcher.up;
 import io.jarnetes.launcher.ComponentOptions;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.WorkerOptions;
-import io.jarnetes.launcher.cluster.UpConsole;
+import io.jarnetes.launcher.cli.UpConsole;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.text.SecretFlags;
 import io.jarnetes.launcher.text.ShellSyntax;

@@ -56,7 +56,7 @@ public final class TemporaryControls {
         }
     }
 
-    synchronized TestControls tests() {
+    public synchronized TestControls tests() {
         requireTemporary();
         if (tests == null) {
             List<Program> running = starter.running();

@@ -1,6 +1,6 @@
 package io.jarnetes.launcher.up;
 
-import io.jarnetes.launcher.directory.ChallengeContainer;
+import io.jarnetes.launcher.challenge.files.ChallengeContainer;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.ProcessId;
 import io.jarnetes.launcher.directory.Remembered;

@@ -3,7 +3,6 @@ package io.jarnetes.launcher.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.etcd.storage.disk.Disk;
-import io.jarnetes.launcher.snapshot.Staging;
 import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Proxy;

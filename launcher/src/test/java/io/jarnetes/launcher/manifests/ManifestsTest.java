@@ -3,7 +3,7 @@ package io.jarnetes.launcher.manifests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.launcher.directory.ChallengeFiles;
+import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.directory.Spoilers;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.cluster.CommandLines;
-import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.directory.MemberFile;

@@ -13,6 +13,7 @@ import io.jarnetes.inspect.TemporaryFolder;
 import io.jarnetes.launcher.Commands;
 import io.jarnetes.launcher.cluster.CommandLines.Member;
 import io.jarnetes.launcher.directory.MemberData;
+import io.jarnetes.launcher.members.OneCluster;
 import io.jarnetes.os.Folders;
 import java.io.OutputStream;
 import java.io.PrintStream;

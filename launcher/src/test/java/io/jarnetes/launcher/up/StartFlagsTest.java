@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.launcher.ComponentOptions;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.WorkerOptions;
-import io.jarnetes.launcher.cluster.UpConsole;
+import io.jarnetes.launcher.cli.UpConsole;
 import io.jarnetes.launcher.directory.Remembered;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.jarnetes.launcher.challenge.session;
 
 import io.jarnetes.launcher.challenge.Attempt;
 import io.jarnetes.launcher.challenge.Catalog;
-import io.jarnetes.launcher.directory.ChallengeFiles;
+import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;

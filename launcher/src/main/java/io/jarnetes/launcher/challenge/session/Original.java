@@ -2,8 +2,8 @@ package io.jarnetes.launcher.challenge.session;
 
 import io.jarnetes.launcher.challenge.Attempt;
 import io.jarnetes.launcher.challenge.Catalog;
+import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.challenge.format.Folder;
-import io.jarnetes.launcher.directory.ChallengeFiles;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
 import java.io.File;

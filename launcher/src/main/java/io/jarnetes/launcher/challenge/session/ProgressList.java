@@ -6,7 +6,7 @@ import io.jarnetes.kubemodel.Json;
 import io.jarnetes.launcher.challenge.Attempt;
 import io.jarnetes.launcher.challenge.Catalog;
 import io.jarnetes.launcher.challenge.Summary;
-import io.jarnetes.launcher.directory.ChallengeFiles;
+import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.jarnetes.launcher.reset;
+package io.jarnetes.launcher.cluster;
 
 import io.jarnetes.apiserver.server.KubeApiserver;
 import io.jarnetes.apiserver.server.storage.Storage;
@@ -45,7 +45,7 @@ public final class Activities {
     }
 
     /** Resumes the queues when it is closed. */
-    record Pause(List<Activity> paused) implements AutoCloseable {
+    public record Pause(List<Activity> paused) implements AutoCloseable {
         @Override
         public void close() {
             paused.forEach(Activity::resume);
@@ -53,7 +53,7 @@ public final class Activities {
     }
 
     /** Waits for the reconciles that are running, and lets no other begin. */
-    Pause pause() {
+    public Pause pause() {
         Pause pause = new Pause(new ArrayList<>());
         ProgressTimeout timeout = new ProgressTimeout(limit);
         try {
@@ -75,7 +75,7 @@ public final class Activities {
     }
 
     /** Waits until all informers have handled everything that is in etcd now. */
-    void awaitInformers() {
+    public void awaitInformers() {
         ProgressTimeout timeout = new ProgressTimeout(limit);
         Map<String, Long> changes = announceChanges(timeout);
         int polls = 0;

@@ -1,4 +1,4 @@
-package io.jarnetes.launcher.cluster;
+package io.jarnetes.launcher.cli;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.base.log.KlogLog;
@@ -18,7 +18,11 @@ import io.jarnetes.console.TokenFile;
 import io.jarnetes.console.http.Feature;
 import io.jarnetes.etcd.ctl.reader.ClusterReader;
 import io.jarnetes.launcher.Progress;
-import io.jarnetes.launcher.directory.ChallengeContainer;
+import io.jarnetes.launcher.challenge.files.ChallengeContainer;
+import io.jarnetes.launcher.cluster.ControlPort;
+import io.jarnetes.launcher.cluster.Controls;
+import io.jarnetes.launcher.cluster.EtcdAccess;
+import io.jarnetes.launcher.cluster.MemberFaults;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.Logs;
 import io.jarnetes.launcher.directory.PrivateFile;

@@ -1,4 +1,4 @@
-package io.jarnetes.launcher.status;
+package io.jarnetes.launcher.advice;
 
 import io.jarnetes.launcher.text.CommandName;
 import java.util.List;
@@ -23,11 +23,11 @@ public record Finding(String kind, String cause, List<String> effects, List<Stri
     }
 
     /** A text may quote keys or a webhook's message, whose line breaks could fake commands. */
-    static String oneLine(String text) {
+    public static String oneLine(String text) {
         return text.replaceAll("\\p{Cc}", " ");
     }
 
-    Finding withEffects(List<String> more) {
+    public Finding withEffects(List<String> more) {
         return new Finding(
                 kind,
                 cause,

@@ -1,11 +1,16 @@
-package io.jarnetes.launcher.cluster;
+package io.jarnetes.launcher.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.launcher.Progress;
-import io.jarnetes.launcher.cluster.UpConsole.Choice;
-import io.jarnetes.launcher.cluster.UpConsole.Mode;
+import io.jarnetes.launcher.cli.UpConsole.Choice;
+import io.jarnetes.launcher.cli.UpConsole.Mode;
+import io.jarnetes.launcher.cluster.CommandLines;
+import io.jarnetes.launcher.cluster.Components;
+import io.jarnetes.launcher.cluster.Controls;
+import io.jarnetes.launcher.cluster.EtcdMembers;
+import io.jarnetes.launcher.cluster.Switches;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.net.client.UrlClient;
 import java.io.IOException;

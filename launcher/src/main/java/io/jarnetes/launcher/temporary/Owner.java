@@ -1,7 +1,8 @@
-package io.jarnetes.launcher.up;
+package io.jarnetes.launcher.temporary;
 
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.up.RunningCluster;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

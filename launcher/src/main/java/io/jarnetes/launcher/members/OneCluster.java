@@ -1,4 +1,4 @@
-package io.jarnetes.launcher.snapshot;
+package io.jarnetes.launcher.members;
 
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.launcher.cluster.CommandLines;

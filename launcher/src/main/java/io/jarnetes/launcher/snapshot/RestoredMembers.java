@@ -1,7 +1,6 @@
 package io.jarnetes.launcher.snapshot;
 
 import io.jarnetes.base.Invocation;
-import io.jarnetes.base.output.Sentence;
 import io.jarnetes.etcd.ctl.etcdutl.EtcdutlProgram;
 import io.jarnetes.etcd.storage.alarm.AlarmStore;
 import io.jarnetes.etcd.storage.backend.Backend;
@@ -9,72 +8,20 @@ import io.jarnetes.etcd.storage.backend.BackendOptions;
 import io.jarnetes.etcd.storage.bbolt.Options;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.launcher.cluster.CommandLines;
+import io.jarnetes.launcher.cluster.Subprogram;
 import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.directory.MemberFile;
+import io.jarnetes.launcher.directory.Staging;
 import io.jarnetes.launcher.directory.Swap;
-import io.jarnetes.launcher.text.UserException;
-import io.jarnetes.os.Folders;
 import io.jarnetes.os.Platform;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A folder in the data directory in which a restore is built for {@link Swap}, while the cluster
- * may still run. Only one restore runs at a time.
- */
-public final class Staging implements AutoCloseable {
-
-    private static final String LOCK = "restore.lock";
-
-    private final Path dir;
-    private final FileChannel lock;
-    private final String name = Swap.newStagingName();
-
-    private Staging(Path dir, FileChannel lock) {
-        this.dir = dir;
-        this.lock = lock;
-    }
-
-    static Staging begin(Path dir) {
-        Staging staging =
-                lock(dir)
-                        .orElseThrow(() ->
-                                new UserException("another restore into " + dir + " is running"));
-        staging.deleteFolders();
-        return staging;
-    }
-
-    /** Deletes what a killed restore has left. */
-    public static void cleanUp(Path dir) {
-        if (Disk.real().list(dir).stream().anyMatch(Swap::isStaging)) {
-            lock(dir).ifPresent(Staging::close);
-        }
-    }
-
-    private static Optional<Staging> lock(Path dir) {
-        try {
-            FileChannel channel =
-                    FileChannel.open(
-                            dir.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            if (channel.tryLock() != null) {
-                return Optional.of(new Staging(dir, channel));
-            }
-            channel.close();
-            return Optional.empty();
-        } catch (IOException e) {
-            throw unwritable(e);
-        }
-    }
-
-    String name() {
-        return name;
-    }
+/** The members that a restore builds in the {@link Staging} folder of this name. */
+record RestoredMembers(Path dir, String name) {
 
     /**
      * Writes the data of all members.
@@ -131,7 +78,7 @@ public final class Staging implements AutoCloseable {
             Platform.current().syncDirectory(fresh);
             Platform.current().syncDirectory(dir.resolve(name));
         } catch (IOException e) {
-            throw unwritable(e);
+            throw Staging.unwritable(e);
         }
         return revision;
     }
@@ -148,33 +95,6 @@ public final class Staging implements AutoCloseable {
             alarms.get(AlarmStore.AlarmType.NONE)
                     .forEach(alarm -> alarms.deactivate(alarm.memberId(), alarm.type()));
             backend.commit();
-        }
-    }
-
-    private void deleteFolders() {
-        try {
-            for (String folder : Disk.real().list(dir)) {
-                // A running `up` may still be about to take it, and must get all or nothing.
-                Path doomed = dir.resolve(Swap.newStagingName());
-                if (Swap.isStaging(folder) && Disk.real().tryRename(dir.resolve(folder), doomed)) {
-                    Folders.delete(doomed);
-                }
-            }
-        } catch (IOException e) {
-            throw unwritable(e);
-        }
-    }
-
-    private static UserException unwritable(IOException e) {
-        return new UserException("the data directory can't be written: " + Sentence.of(e), e);
-    }
-
-    @Override
-    public void close() {
-        try (lock) {
-            deleteFolders();
-        } catch (IOException e) {
-            throw unwritable(e);
         }
     }
 }

@@ -1,4 +1,4 @@
-package io.jarnetes.launcher.cluster;
+package io.jarnetes.launcher.challenge.running;
 
 import io.jarnetes.base.probe.ChallengeProbe.Goal;
 import io.jarnetes.base.probe.ChallengeProbe.Words;
@@ -10,11 +10,11 @@ import java.util.stream.Stream;
  * The answer to {@link ControlPort#CHECK}: a line for each goal, with tabs between its fields.
  * Loading a JSON parser would take the client longer than the check.
  */
-final class GoalLines {
+public final class GoalLines {
 
     private GoalLines() {}
 
-    static String write(List<Goal> goals) {
+    public static String write(List<Goal> goals) {
         return goals.stream()
                 .map(goal -> goal.met() + fields(goal.text()) + fields(goal.reason()) + "\n")
                 .collect(Collectors.joining());
@@ -26,7 +26,7 @@ final class GoalLines {
                 .collect(Collectors.joining());
     }
 
-    static List<Goal> read(String text) {
+    public static List<Goal> read(String text) {
         return text.lines().map(GoalLines::goal).toList();
     }
 

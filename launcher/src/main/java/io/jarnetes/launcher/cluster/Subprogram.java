@@ -1,4 +1,4 @@
-package io.jarnetes.launcher.snapshot;
+package io.jarnetes.launcher.cluster;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.etcd.ctl.etcdctl.session.UpVariables;

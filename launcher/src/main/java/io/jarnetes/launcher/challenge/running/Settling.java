@@ -1,10 +1,12 @@
-package io.jarnetes.launcher.up;
+package io.jarnetes.launcher.challenge.running;
 
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.directory.MemberFile;
 import io.jarnetes.launcher.directory.MemberList;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
+import io.jarnetes.launcher.up.ReadyWait;
+import io.jarnetes.launcher.up.StallWatch;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package io.jarnetes.launcher.directory;
+package io.jarnetes.launcher.challenge.files;
 
 import java.nio.file.Path;
 import java.util.List;

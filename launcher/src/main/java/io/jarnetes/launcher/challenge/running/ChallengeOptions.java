@@ -1,10 +1,10 @@
-package io.jarnetes.launcher.up;
+package io.jarnetes.launcher.challenge.running;
 
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.challenge.Challenge;
-import io.jarnetes.launcher.directory.ChallengeFiles;
+import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;

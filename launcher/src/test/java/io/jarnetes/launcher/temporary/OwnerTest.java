@@ -1,4 +1,4 @@
-package io.jarnetes.launcher.up;
+package io.jarnetes.launcher.temporary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.jarnetes.launcher.up;
+package io.jarnetes.launcher.temporary;
 
 import io.jarnetes.base.probe.RequestNotes;
 import io.jarnetes.base.probe.Tap;

@@ -1,7 +1,12 @@
-package io.jarnetes.launcher.directory;
+package io.jarnetes.launcher.challenge.files;
 
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.directory.DataDirectory;
+import io.jarnetes.launcher.directory.DirectoryLock;
+import io.jarnetes.launcher.directory.LockHolder;
+import io.jarnetes.launcher.directory.Logs;
+import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Folders;
@@ -81,7 +86,7 @@ public final class ChallengeFiles {
         }
     }
 
-    static String notRunning(Path dataDir) {
+    public static String notRunning(Path dataDir) {
         return "the challenge on %s isn't running; continue it with `jarnetes challenge start --data-dir %s`"
                 .formatted(dataDir, ShellSyntax.current().quoted(dataDir));
     }

@@ -1,7 +1,8 @@
-package io.jarnetes.launcher.status;
+package io.jarnetes.launcher.cli;
 
 import io.jarnetes.base.probe.Problem;
 import io.jarnetes.launcher.directory.RepairFile;
+import io.jarnetes.launcher.status.Diagnosis;
 import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.ShellSyntax;
 import java.nio.file.Path;

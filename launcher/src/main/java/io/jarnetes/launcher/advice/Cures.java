@@ -1,4 +1,4 @@
-package io.jarnetes.launcher.status;
+package io.jarnetes.launcher.advice;
 
 import io.jarnetes.launcher.cluster.CommandLines.Member;
 import io.jarnetes.launcher.directory.DataDirectory;
@@ -88,7 +88,7 @@ public record Cures(Path dir) {
     }
 
     /** The name is new, so that a failed save can't lead to the restore of an older snapshot. */
-    List<String> saveAndRestore(String prefix) {
+    public List<String> saveAndRestore(String prefix) {
         int number = 1;
         while (Files.exists(DataDirectory.snapshots(dir).resolve(prefix + "-" + number + ".zip"))) {
             number++;
@@ -97,20 +97,20 @@ public record Cures(Path dir) {
         return List.of(jarnetes("snapshot", "save", name), restore(name));
     }
 
-    String restore(String source) {
+    public String restore(String source) {
         return jarnetes("snapshot", "restore", source);
     }
 
-    String delete(List<String> range) {
+    public String delete(List<String> range) {
         return etcdctl("del") + " " + ShellSyntax.current().line(range);
     }
 
-    String logs(String component) {
+    public String logs(String component) {
         return jarnetes("logs", component, "--tail", "20");
     }
 
     /** First points kubectl and etcdctl at this cluster, so that no other one is "repaired". */
-    Finding connected(Finding finding) {
+    public Finding connected(Finding finding) {
         if (finding.commands().stream()
                 .noneMatch(line ->
                         line.startsWith("kubectl ") || line.startsWith("jarnetes etcdctl "))) {

@@ -1,4 +1,4 @@
-package io.jarnetes.launcher.up;
+package io.jarnetes.launcher.challenge.running;
 
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.base.probe.ChallengeProbe;
@@ -6,16 +6,19 @@ import io.jarnetes.base.probe.ChallengeProbe.Goal;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.challenge.Attempt;
 import io.jarnetes.launcher.challenge.Challenge;
+import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.challenge.format.Folder;
 import io.jarnetes.launcher.challenge.format.Text;
 import io.jarnetes.launcher.challenge.setup.Stage;
-import io.jarnetes.launcher.directory.ChallengeFiles;
+import io.jarnetes.launcher.cluster.Activities;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.install.ShellPrograms;
-import io.jarnetes.launcher.reset.Activities;
 import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.up.FirstWrites;
+import io.jarnetes.launcher.up.ReadyText;
+import io.jarnetes.launcher.up.ReadyWait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +28,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** A challenge inside {@code up}: its set-up, and its checks for the console and for commands. */
-final class RunningChallenge implements ChallengeProbe {
+public final class RunningChallenge implements ChallengeProbe {
 
     private static final Duration WORK_LIMIT = Duration.ofSeconds(20);
 
@@ -34,7 +37,7 @@ final class RunningChallenge implements ChallengeProbe {
     private final Attempt attempt;
     private volatile Runnable restWait = () -> {};
 
-    RunningChallenge(Path dir) {
+    public RunningChallenge(Path dir) {
         this.dir = dir;
         this.challenge = Challenge.stored(dir);
         this.attempt =
@@ -46,7 +49,7 @@ final class RunningChallenge implements ChallengeProbe {
     }
 
     /** Drops the notices of a start, because they would tell what the set-up has broken. */
-    record QuietStart(Path dir, Progress shown) implements Progress {
+    public record QuietStart(Path dir, Progress shown) implements Progress {
 
         @Override
         public void up(String what, String detail) {
@@ -65,7 +68,7 @@ final class RunningChallenge implements ChallengeProbe {
      * Breaks a new cluster once it is healthy, or lets an old one come as far as it can. Returns
      * false if it is stopped first.
      */
-    boolean open(Stage stage, ReadyWait ready, Instant launched, Progress shown) {
+    public boolean open(Stage stage, ReadyWait ready, Instant launched, Progress shown) {
         CompletableFuture<Void> stop = stage.stop();
         restWait = () -> awaitRest(stage, ready, launched);
         try {
@@ -106,7 +109,7 @@ final class RunningChallenge implements ChallengeProbe {
         }
     }
 
-    String introduction() {
+    public String introduction() {
         return "this is the challenge %s, which is broken on purpose; `%s` shows the task"
                 .formatted(challenge.name(), command("start"));
     }
