@@ -1,10 +1,11 @@
 package io.jarnetes.launcher;
 
-import io.jarnetes.launcher.cli.Programs;
-import io.jarnetes.launcher.directory.LabContainer;
+import io.jarnetes.launcher.cli.UpTools;
+import io.jarnetes.launcher.temporary.TestControls;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.up.ClusterSetup;
 import io.jarnetes.launcher.up.RunningCluster;
+import io.jarnetes.launcher.up.StartPlan;
 import io.jarnetes.pki.PkiDirectory;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,9 +32,11 @@ import java.util.concurrent.CompletableFuture;
 public final class ControlPlane implements AutoCloseable {
 
     private final RunningCluster cluster;
+    private final TestControls tests;
 
     private ControlPlane(RunningCluster cluster) {
         this.cluster = cluster;
+        this.tests = new TestControls(cluster);
     }
 
     /**
@@ -43,18 +46,8 @@ public final class ControlPlane implements AutoCloseable {
      *     left running, and a first start leaves no incomplete files
      */
     public static ControlPlane start(UpOptions options, Progress progress) {
-        boolean inLab = LabContainer.isIndicatedBy(System.getenv());
-        return new ControlPlane(
-                ClusterSetup.start(
-                        options,
-                        false,
-                        Programs.all(),
-                        inLab,
-                        null,
-                        null,
-                        progress,
-                        null,
-                        new CompletableFuture<>()));
+        StartPlan plan = new StartPlan(options, UpTools.of(options.dataDir(), null));
+        return new ControlPlane(ClusterSetup.start(plan, progress, new CompletableFuture<>()));
     }
 
     /**
@@ -125,7 +118,7 @@ public final class ControlPlane implements AutoCloseable {
      * control planes.
      */
     public void save(String name) {
-        cluster.temporary().save(name);
+        tests.save(name);
     }
 
     /**
@@ -134,7 +127,7 @@ public final class ControlPlane implements AutoCloseable {
      * at rest, when this returns.
      */
     public void reset(String name) {
-        cluster.temporary().reset(name);
+        tests.reset(name);
     }
 
     /**
@@ -142,12 +135,13 @@ public final class ControlPlane implements AutoCloseable {
      * deadlines are reached at once. A {@link #reset} doesn't undo this.
      */
     public void advance(Duration by) {
-        cluster.temporary().advance(by);
+        tests.advance(by);
     }
 
     /** Stops everything, each component before those that it depends on. */
     @Override
     public void close() {
+        tests.close();
         cluster.close();
     }
 }

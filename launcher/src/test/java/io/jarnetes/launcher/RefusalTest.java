@@ -12,7 +12,7 @@ import io.jarnetes.launcher.keys.ClusterPki;
 import io.jarnetes.launcher.manifests.ManifestWriter;
 import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.text.UserException;
-import io.jarnetes.launcher.up.ClusterSetup;
+import io.jarnetes.launcher.up.Prepared;
 import io.jarnetes.os.Folders;
 import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.pki.Profiles;
@@ -60,7 +60,7 @@ class RefusalTest {
     /** Fills a data directory as a start does. */
     private static void prepare(UpOptions options) {
         try (DataDirectory directory = DataDirectory.open(options.dataDir())) {
-            ClusterSetup.prepare(directory, options);
+            Prepared.cluster(directory, options);
         }
     }
 

@@ -10,7 +10,7 @@ import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.text.UserException;
-import io.jarnetes.launcher.up.ClusterSetup;
+import io.jarnetes.launcher.up.Prepared;
 import io.jarnetes.pki.JoinFiles;
 import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.pki.Profiles;
@@ -51,7 +51,7 @@ class WorkerSetupTest {
 
     private PkiDirectory prepare(UpOptions options) {
         try (DataDirectory directory = DataDirectory.open(dir)) {
-            return ClusterSetup.prepare(directory, options).pki();
+            return Prepared.cluster(directory, options).pki();
         }
     }
 

@@ -2,7 +2,6 @@ package io.jarnetes.launcher.advice;
 
 import io.jarnetes.launcher.cluster.CommandLines.Member;
 import io.jarnetes.launcher.directory.DataDirectory;
-import io.jarnetes.launcher.directory.Spoilers;
 import io.jarnetes.launcher.text.ShellSyntax;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,11 +17,6 @@ public record Cures(Path dir) {
         List<String> all = new ArrayList<>(List.of(words));
         all.addAll(DataDirectory.naming(dir));
         return "jarnetes " + ShellSyntax.current().line(all);
-    }
-
-    /** The end of a message that recommends a command, unless that would spoil a challenge. */
-    public String recommend(String command) {
-        return Spoilers.cureOrHint(dir, "run `" + command + "`");
     }
 
     /** A kubectl command. {@link #connected} adds the command that sets KUBECONFIG. */

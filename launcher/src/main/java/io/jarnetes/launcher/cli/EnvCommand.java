@@ -3,11 +3,11 @@ package io.jarnetes.launcher.cli;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.output.Sentence;
+import io.jarnetes.launcher.challenge.files.ChallengePolicy;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
-import io.jarnetes.launcher.up.EnvFile;
 import io.jarnetes.os.Platform;
 import io.jarnetes.os.UserShell;
 import java.io.IOException;
@@ -107,7 +107,8 @@ public final class EnvCommand extends OwnCommand {
         EXPORT.matcher(text)
                 .results()
                 .forEach(line -> variables.put(line.group(1), value(line.group(2), dir)));
-        return new ShellSyntax(shell).exports(variables) + EnvFile.challengeLines(dir, shell);
+        return new ShellSyntax(shell).exports(variables)
+                + ChallengePolicy.orUsual(dir).shellLines(shell);
     }
 
     private static String value(String word, Path dir) {
@@ -118,7 +119,7 @@ public final class EnvCommand extends OwnCommand {
 
     private String notReady(Path dir) {
         if (!DirectoryLock.isHeld(dir)) {
-            return DataDirectory.nothingRuns(dir);
+            return ChallengePolicy.orUsual(dir).nothingRuns(dir);
         }
         return "the control plane on %s isn't ready yet; %s%s"
                 .formatted(

@@ -3,6 +3,7 @@ package io.jarnetes.launcher.cli;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.probe.MemberAction;
+import io.jarnetes.launcher.challenge.files.ChallengePolicy;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.ControlClient;
 import io.jarnetes.launcher.cluster.ControlPort;
@@ -71,7 +72,7 @@ public final class MemberCommand extends OwnCommand {
                     "name a member, as in `jarnetes member %s etcd-2`".formatted(action));
         }
         Path dir = OwnFlags.directory(dataDir);
-        ControlClient up = ControlClient.of(dir, invocation, name());
+        ControlClient up = ControlClient.of(dir, ChallengePolicy.orUsual(dir), invocation, name());
         List<CommandLines.Member> before = etcdMembers(dir);
         up.send(action, members);
         for (CommandLines.Member member : etcdMembers(dir)) {

@@ -5,6 +5,7 @@ import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.output.Columns;
 import io.jarnetes.base.output.Suggestion;
 import io.jarnetes.base.output.Terminal;
+import io.jarnetes.launcher.challenge.files.ChallengePolicy;
 import io.jarnetes.launcher.keys.KeyRepair;
 import io.jarnetes.launcher.network.Hosts;
 import io.jarnetes.launcher.text.CommandName;
@@ -220,7 +221,11 @@ public final class PkiCommand extends OwnCommand {
 
     private void repair(Invocation invocation) {
         CommandName name = CommandName.of(invocation.env());
-        new KeyRepair(OwnFlags.directory(dataDir), line -> invocation.out().println(name.in(line)))
+        Path dir = OwnFlags.directory(dataDir);
+        new KeyRepair(
+                        dir,
+                        ChallengePolicy.orUsual(dir),
+                        line -> invocation.out().println(name.in(line)))
                 .run(deleteUnreadable.get());
     }
 

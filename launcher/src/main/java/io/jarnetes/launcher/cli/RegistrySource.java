@@ -11,11 +11,12 @@ import io.jarnetes.inspect.registry.Printable;
 import io.jarnetes.inspect.salvage.ReportText;
 import io.jarnetes.inspect.salvage.SalvagedStore;
 import io.jarnetes.inspect.values.Value;
+import io.jarnetes.launcher.challenge.files.ChallengePolicy;
 import io.jarnetes.launcher.cluster.EtcdAccess;
-import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.directory.Swap;
+import io.jarnetes.launcher.snapshot.Backups;
 import io.jarnetes.launcher.snapshot.EncryptionKeys;
 import io.jarnetes.launcher.text.UserException;
 import java.io.File;
@@ -95,7 +96,7 @@ public final class RegistrySource {
     /** Opens a backup. With {@code --salvage}, it reports the result on standard error. */
     public Backup open(Path path, Invocation invocation) {
         Backup backup =
-                DataDirectory.openBackup(
+                Backups.open(
                         path,
                         salvage.get() ? Backup.Damage.SALVAGE : Backup.Damage.REFUSE,
                         invocation);
@@ -235,7 +236,8 @@ public final class RegistrySource {
         Path dir = OwnFlags.directory(dataDir);
         if (!DirectoryLock.isHeld(dir)) {
             throw new UserException(
-                    DataDirectory.nothingRuns(dir) + ", or name another etcd with --endpoints");
+                    ChallengePolicy.orUsual(dir).nothingRuns(dir)
+                            + ", or name another etcd with --endpoints");
         }
         EtcdAccess local = EtcdAccess.of(dir, timeout.get());
         return new EtcdAccess(local.etcd(), given(encryption, local.encryption()));

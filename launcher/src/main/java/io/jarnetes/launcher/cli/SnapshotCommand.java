@@ -6,6 +6,7 @@ import io.jarnetes.base.output.Columns;
 import io.jarnetes.etcd.ctl.text.Humanize;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.inspect.backup.Backup;
+import io.jarnetes.launcher.challenge.files.ChallengePolicy;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.directory.Swap;
@@ -91,7 +92,7 @@ public final class SnapshotCommand extends OwnCommand {
                     dir
                             + " holds no cluster; name another with --data-dir, or start one from a snapshot with `jarnetes up --from FILE`");
         }
-        return new ClusterSnapshots(dir, remembered, invocation);
+        return new ClusterSnapshots(dir, ChallengePolicy.orUsual(dir), remembered, invocation);
     }
 
     private static Path named(Path dir, String name) {

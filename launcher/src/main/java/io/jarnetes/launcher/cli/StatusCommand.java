@@ -6,6 +6,9 @@ import io.jarnetes.base.output.Terminal;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.launcher.advice.Finding;
 import io.jarnetes.launcher.challenge.files.ChallengeFiles;
+import io.jarnetes.launcher.challenge.files.ChallengePolicy;
+import io.jarnetes.launcher.challenge.running.GoalLines;
+import io.jarnetes.launcher.challenge.running.RunningChallenge;
 import io.jarnetes.launcher.cluster.ControlClient;
 import io.jarnetes.launcher.cluster.StatusTable;
 import io.jarnetes.launcher.directory.DataDirectory;
@@ -51,7 +54,7 @@ public final class StatusCommand extends OwnCommand {
         }
         Path dir = OwnFlags.directory(dataDir);
         if (!DirectoryLock.isHeld(dir)) {
-            throw new UserException(DataDirectory.nothingRuns(dir));
+            throw new UserException(ChallengePolicy.orUsual(dir).nothingRuns(dir));
         }
         Diagnosis diagnosis = Diagnosis.withMembersData(dir);
         List<Finding> findings = findings(dir, diagnosis, invocation);
@@ -78,7 +81,14 @@ public final class StatusCommand extends OwnCommand {
             return diagnosis.findings();
         }
         List<String> unmet =
-                ControlClient.of(dir, invocation, name()).goals().stream()
+                GoalLines.read(
+                                ControlClient.of(
+                                                dir,
+                                                ChallengePolicy.orUsual(dir),
+                                                invocation,
+                                                name())
+                                        .ask(RunningChallenge.CHECK))
+                        .stream()
                         .filter(goal -> !goal.met())
                         .map(goal -> "goal not met: " + goal.text().english())
                         .toList();

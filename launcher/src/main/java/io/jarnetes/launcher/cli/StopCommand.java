@@ -2,6 +2,7 @@ package io.jarnetes.launcher.cli;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
+import io.jarnetes.launcher.challenge.files.ChallengePolicy;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.up.UpProcess;
 import io.jarnetes.launcher.workers.DockerWorkers;
@@ -38,7 +39,7 @@ public final class StopCommand extends OwnCommand {
             }
             return 0;
         }
-        UpProcess.stop(dir);
+        UpProcess.stop(dir, ChallengePolicy.orUsual(dir));
         invocation.out().println("stopped the control plane on " + dir);
         return 0;
     }

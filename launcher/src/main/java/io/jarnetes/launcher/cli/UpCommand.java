@@ -8,6 +8,7 @@ import io.jarnetes.base.output.Terminal;
 import io.jarnetes.inspect.backup.Backup;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.challenge.files.ChallengeFiles;
+import io.jarnetes.launcher.challenge.files.ChallengePolicy;
 import io.jarnetes.launcher.challenge.running.ChallengeOptions;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.LabContainer;
@@ -28,6 +29,7 @@ import io.jarnetes.launcher.up.ReadyText;
 import io.jarnetes.launcher.up.RepairWait;
 import io.jarnetes.launcher.up.RunningCluster;
 import io.jarnetes.launcher.up.StartLog;
+import io.jarnetes.launcher.up.StartPlan;
 import io.jarnetes.launcher.workers.DockerWorkers;
 import io.jarnetes.os.Folders;
 import io.jarnetes.os.Platform;
@@ -38,6 +40,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** {@code jarnetes up}: runs everything in one process. */
@@ -174,7 +177,11 @@ public final class UpCommand extends OwnCommand {
                     options(dir, runs ? remembered.lastStart() : usual(remembered, dir), runs);
             PrintedCommands printed =
                     PrintedCommands.of(
-                            options, inLab, remembered, CommandName.of(invocation.env()));
+                            options,
+                            ChallengePolicy.orUsual(dir),
+                            inLab,
+                            remembered,
+                            CommandName.of(invocation.env()));
             printed.commands().forEach(invocation.out()::println);
             invocation.out().flush();
             printed.notes().forEach(invocation.err()::println);
@@ -191,10 +198,10 @@ public final class UpCommand extends OwnCommand {
             Platform.current().leaveTerminal();
         } else if (detach.get()) {
             int status =
-                    new Detached(dir, invocation)
+                    new Detached(dir, ChallengePolicy.orUsual(dir), invocation)
                             .start(
                                     from.changed() && Backup.isStream(Path.of(from.get()))
-                                            ? Path.of(from.get())
+                                            ? () -> Backup.stream(Path.of(from.get()))
                                             : null);
             if (status == 0) {
                 printNextSteps(options, true, invocation);
@@ -287,28 +294,23 @@ public final class UpCommand extends OwnCommand {
             @Nullable Owner owner) {
         PrintStream out = invocation.out();
         Platform.current().listenForStop(options.dataDir(), () -> invocation.stop().complete(null));
-        try (RepairWait repair = new RepairWait(options.dataDir(), inLab, invocation);
-                RunningCluster cluster =
-                        ClusterSetup.start(
-                                options,
-                                staticPods.get(),
-                                Programs.all(),
-                                inLab,
-                                saved,
-                                console,
-                                new StartLog(
-                                        out, System::nanoTime, CommandName.of(invocation.env())),
-                                owner != null
-                                        ? null
-                                        : causes ->
-                                                repair.begin(
-                                                        causes,
-                                                        notReadyText(
-                                                                options.dataDir(),
-                                                                causes,
-                                                                inLab,
-                                                                invocation)),
-                                invocation.stop())) {
+        Path dir = options.dataDir();
+        StartPlan.Tools tools = UpTools.of(dir, console);
+        RepairWait repair = new RepairWait(dir, tools.diagnoser(), inLab, invocation);
+        Consumer<String> notReady =
+                causes -> repair.begin(causes, notReadyText(dir, causes, inLab, invocation));
+        StartPlan plan =
+                new StartPlan(
+                        options,
+                        tools,
+                        staticPods.get(),
+                        inLab,
+                        saved,
+                        owner == null ? notReady : null);
+        StartLog log = new StartLog(out, System::nanoTime, CommandName.of(invocation.env()));
+        try (repair;
+                RunningCluster cluster = ClusterSetup.start(plan, log, invocation.stop());
+                owner) {
             if (!invocation.stop().isDone()) {
                 long started = ManagementFactory.getRuntimeMXBean().getStartTime();
                 double seconds = (System.currentTimeMillis() - started) / 1000.0;
@@ -338,7 +340,7 @@ public final class UpCommand extends OwnCommand {
 
     private static String notReadyText(
             Path dir, String causes, boolean inLab, Invocation invocation) {
-        String console = UpConsole.line(dir, Terminal.isInteractive(invocation));
+        String console = ReadyText.consoleLine(dir, Terminal.isInteractive(invocation));
         CommandName name = CommandName.of(invocation.env());
         return ReadyText.notReady(dir, causes, console, inLab, ShellSyntax.current(), name);
     }
@@ -349,7 +351,7 @@ public final class UpCommand extends OwnCommand {
                 .print(
                         ReadyText.of(
                                 options.dataDir(),
-                                UpConsole.line(
+                                ReadyText.consoleLine(
                                         options.dataDir(), Terminal.isInteractive(invocation)),
                                 detached,
                                 Terminal.highlights(invocation),

@@ -4,7 +4,6 @@ import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.base.log.KlogLog;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.output.Sentence;
-import io.jarnetes.base.probe.ChallengeProbe;
 import io.jarnetes.base.probe.Probe;
 import io.jarnetes.base.probe.Problem;
 import io.jarnetes.console.ChallengeView;
@@ -19,6 +18,7 @@ import io.jarnetes.console.http.Feature;
 import io.jarnetes.etcd.ctl.reader.ClusterReader;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.challenge.files.ChallengeContainer;
+import io.jarnetes.launcher.challenge.running.RunningChallenge;
 import io.jarnetes.launcher.cluster.ControlPort;
 import io.jarnetes.launcher.cluster.Controls;
 import io.jarnetes.launcher.cluster.EtcdAccess;
@@ -27,8 +27,9 @@ import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.Logs;
 import io.jarnetes.launcher.directory.PrivateFile;
 import io.jarnetes.launcher.text.CommandName;
-import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.up.Extension;
+import io.jarnetes.launcher.up.RunningCluster;
 import io.jarnetes.text.Shell;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -49,11 +50,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The console of {@code up}, and the port for the commands that its buttons show. */
-public final class UpConsole {
+public final class UpConsole implements Extension {
 
     private static final String TOKEN_FILE = "console.token";
-
-    private static final String ADDRESS_FILE = "console.url";
 
     public enum Mode {
         ON,
@@ -74,7 +73,7 @@ public final class UpConsole {
     private final Function<Path, List<Problem>> diagnosis;
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private Consumer<List<String>> onEndpoints = _ -> {};
-    private @Nullable ChallengeProbe challenge;
+    private @Nullable RunningChallenge challenge;
 
     /**
      * @param diagnosis examines the cluster of a data directory
@@ -92,24 +91,44 @@ public final class UpConsole {
         published = ChallengeContainer.of(env).orElse(null);
     }
 
-    public Choice choice() {
-        return choice;
+    @Override
+    public List<String> flags() {
+        List<String> flags = new ArrayList<>();
+        if (choice.mode() != Mode.ON) {
+            flags.add(choice.mode() == Mode.OFF ? "--console=off" : "--console=read-only");
+        }
+        if (choice.insists()) {
+            flags.add("--console-port=" + choice.port());
+        }
+        return flags;
+    }
+
+    @Override
+    public void started(RunningCluster cluster) {
+        open(cluster.dataDir(), cluster.parts().controls(), cluster.parts().progress());
+        cluster.allowUnready();
     }
 
     /** Adds the view Challenge. Call it before {@link #open}. */
-    public synchronized void show(ChallengeProbe challenge) {
+    public synchronized void show(RunningChallenge challenge) {
         this.challenge = challenge;
     }
 
     /** A failure ends the start only if the user has asked for a port. */
-    public void open(Path dir, Controls controls, Progress progress) {
+    void open(Path dir, Controls controls, Progress progress) {
         String caller = inLab ? "docker exec " + Shell.quoted(container) + " jarnetes" : program;
         MemberFaults faults = new MemberFaults(controls, dir, caller);
         try {
-            Path file = dir.resolve(ADDRESS_FILE);
+            Path file = DataDirectory.consoleAddress(dir);
             Files.deleteIfExists(file);
             Log log = openLog(dir);
-            opened.push(new ControlPort(faults, challenge, host(), dir, log));
+            opened.push(
+                    new ControlPort(
+                            faults,
+                            challenge == null ? Map.of() : challenge.commands(),
+                            host(),
+                            dir,
+                            log));
             // Since the last run, open tabs have sent their login to whoever had the port.
             Files.deleteIfExists(dir.resolve(TOKEN_FILE));
             if (choice.mode() == Mode.OFF) {
@@ -170,26 +189,7 @@ public final class UpConsole {
         return Console.start(config, () -> views(dir, registryFlags, probe, config));
     }
 
-    /**
-     * The line for the end of the start; empty without a console.
-     *
-     * @param terminal any other output may end up in a log, so it doesn't get the token
-     */
-    public static String line(Path dir, boolean terminal) {
-        Path file = dir.resolve(ADDRESS_FILE);
-        String address;
-        try {
-            address = Files.readString(file).strip();
-        } catch (IOException e) {
-            return "";
-        }
-        String hint =
-                "http://127.0.0.1:%d; open the address with its token: %s"
-                        .formatted(
-                                URI.create(address).getPort(), ShellSyntax.current().print(file));
-        return "Console:     " + (terminal ? address : hint) + "\n";
-    }
-
+    @Override
     public void close(Progress progress) {
         while (!opened.isEmpty()) {
             try {
@@ -201,6 +201,7 @@ public final class UpConsole {
     }
 
     /** Tells the views, if they are open yet, that etcd's members have changed. */
+    @Override
     public synchronized void useEndpoints(List<String> urls) {
         if (!urls.isEmpty()) {
             onEndpoints.accept(urls);

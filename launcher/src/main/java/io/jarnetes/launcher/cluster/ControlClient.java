@@ -3,11 +3,9 @@ package io.jarnetes.launcher.cluster;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Load;
 import io.jarnetes.base.output.Sentence;
-import io.jarnetes.base.probe.ChallengeProbe;
-import io.jarnetes.launcher.challenge.files.ChallengeContainer;
-import io.jarnetes.launcher.challenge.running.GoalLines;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
+import io.jarnetes.launcher.directory.Policy;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.network.Hosts;
 import io.jarnetes.launcher.text.UserException;
@@ -31,9 +29,6 @@ import java.util.stream.Stream;
 /** The other side of a {@link ControlPort}, in the process of a command. */
 public final class ControlClient {
 
-    /** In a lab's tools shell, the name of the container that runs {@code up}. */
-    private static final String HOST_VARIABLE = "JARNETES_UP_HOST";
-
     /** Longer than the control plane waits for its components to stop and to get ready. */
     private static final Duration ANSWER_LIMIT = Duration.ofMinutes(10);
 
@@ -51,9 +46,9 @@ public final class ControlClient {
      * @param command the caller's name, for messages
      * @throws UserException if no control plane runs, or it can't be reached from here
      */
-    public static ControlClient of(Path dir, Invocation invocation, String command) {
+    public static ControlClient of(Path dir, Policy policy, Invocation invocation, String command) {
         if (!DirectoryLock.isHeld(dir)) {
-            throw new UserException(DataDirectory.nothingRuns(dir));
+            throw new UserException(policy.nothingRuns(dir));
         }
         if (!Files.exists(DataDirectory.unreadyEnvFile(dir))
                 && !Files.exists(DataDirectory.envFile(dir))) {
@@ -61,8 +56,7 @@ public final class ControlClient {
                     "the control plane on " + dir + " is just starting or stopping; try again");
         }
         boolean elsewhere = Remembered.read(dir).process().elsewhere();
-        String variable =
-                ChallengeContainer.mayRun(dir) ? ChallengeContainer.HOST_VARIABLE : HOST_VARIABLE;
+        String variable = policy.container().hostVariable();
         String host = elsewhere ? invocation.env().get(variable) : "127.0.0.1";
         if (host == null) {
             throw new UserException(
@@ -79,17 +73,8 @@ public final class ControlClient {
         var _ = ask(body);
     }
 
-    /** Checks a challenge; empty while it starts. */
-    public List<ChallengeProbe.Goal> goals() {
-        return GoalLines.read(ask(ControlPort.CHECK));
-    }
-
-    /** See {@link ChallengeProbe#awaitRest}. */
-    public void awaitRest() {
-        ask(ControlPort.AWAIT_REST);
-    }
-
-    private String ask(String body) {
+    /** Returns the answer to one of the port's further commands. */
+    public String ask(String body) {
         CompletableFuture<String> answer =
                 CompletableFuture.supplyAsync(() -> post(body), Thread::startVirtualThread);
         try {

@@ -1,10 +1,7 @@
 package io.jarnetes.launcher.cluster;
 
 import io.jarnetes.base.log.Log;
-import io.jarnetes.base.probe.ChallengeProbe;
 import io.jarnetes.base.probe.MemberAction;
-import io.jarnetes.console.Console;
-import io.jarnetes.launcher.challenge.running.GoalLines;
 import io.jarnetes.launcher.directory.PrivateFile;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.net.server.ResponseWriter;
@@ -17,39 +14,40 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Supplier;
 
 /**
- * How {@code jarnetes member}, {@code snapshot restore} and {@code challenge check} reach {@code
- * up}: a free port and a secret, which are both in a private file of the data directory. It is
- * apart from the console, so that the commands also work where that is read-only or off.
+ * How {@code jarnetes member}, {@code snapshot restore} and other commands reach {@code up}: a free
+ * port and a secret, which are both in a private file of the data directory. It is apart from the
+ * console, so that the commands also work where that is read-only or off.
  */
 public final class ControlPort implements AutoCloseable {
     public static final String RESTORE = "restore";
     public static final String RESTART = "restart";
 
-    static final String CHECK = "check";
-    static final String AWAIT_REST = "await-rest";
     static final String FILE = "jarnetes.control";
 
-    private final String authorization = "Bearer " + Console.newToken();
+    private final String authorization = "Bearer " + UUID.randomUUID();
     private final MemberFaults faults;
-    private final @Nullable ChallengeProbe challenge;
+    private final Map<String, Supplier<String>> commands;
     private final Path file;
     private final WebServer server;
 
     /**
+     * @param commands further commands with their answers, by name
      * @param address loopback, unless a lab's tools shell must reach it from another container
      */
     public ControlPort(
             MemberFaults faults,
-            @Nullable ChallengeProbe challenge,
+            Map<String, Supplier<String>> commands,
             String address,
             Path dir,
             Log log)
             throws IOException {
         this.faults = faults;
-        this.challenge = challenge;
+        this.commands = commands;
         file = dir.resolve(FILE);
         server =
                 new WebServer(
@@ -76,19 +74,13 @@ public final class ControlPort implements AutoCloseable {
         List<String> words =
                 List.of(new String(request.body(), StandardCharsets.UTF_8).split("\n", -1));
         try {
-            if (challenge != null && words.equals(List.of(CHECK))) {
-                response.sendText(
-                        200, ResponseWriter.PLAIN_TEXT, GoalLines.write(challenge.goals()));
-                return;
-            }
-            if (challenge != null && words.equals(List.of(AWAIT_REST))) {
-                challenge.awaitRest();
-            } else {
+            Supplier<String> command = commands.get(words.getFirst());
+            if (command == null) {
                 act(
                         words.getFirst(),
                         words.size() == 1 ? List.of("") : words.subList(1, words.size()));
             }
-            response.sendText(200, ResponseWriter.PLAIN_TEXT, "");
+            response.sendText(200, ResponseWriter.PLAIN_TEXT, command == null ? "" : command.get());
         } catch (IllegalArgumentException | UserException e) {
             response.sendText(400, ResponseWriter.PLAIN_TEXT, String.valueOf(e.getMessage()));
         }

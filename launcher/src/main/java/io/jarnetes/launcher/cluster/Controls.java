@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.cluster;
 
+import io.jarnetes.launcher.directory.Policy;
 import java.util.function.Consumer;
 
 /**
@@ -9,4 +10,8 @@ import java.util.function.Consumer;
  *     is ready on that data
  */
 public record Controls(
-        EtcdMembers members, Components components, Switches switches, Consumer<String> restore) {}
+        Policy policy,
+        EtcdMembers members,
+        Components components,
+        Switches switches,
+        Consumer<String> restore) {}

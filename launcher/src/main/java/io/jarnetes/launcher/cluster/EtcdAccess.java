@@ -5,8 +5,8 @@ import io.jarnetes.base.Load;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.etcd.ctl.client.ClientConfig;
 import io.jarnetes.etcd.ctl.client.Security;
-import io.jarnetes.inspect.values.Value;
 import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -66,7 +66,7 @@ public record EtcdAccess(ClientConfig etcd, @Nullable Path encryption) {
         try {
             return keys == null ? StoredValues.inClear() : StoredValues.decryptedBy(keys);
         } catch (IOException e) {
-            throw new UserException("--" + Value.ENCRYPTION_FLAG + ": " + Sentence.of(e), e);
+            throw new UserException("--" + Manifests.ENCRYPTION + ": " + Sentence.of(e), e);
         }
     }
 }

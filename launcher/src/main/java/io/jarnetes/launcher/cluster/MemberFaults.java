@@ -8,12 +8,11 @@ import io.jarnetes.base.probe.ProbeEvent;
 import io.jarnetes.base.probe.Tap;
 import io.jarnetes.etcd.server.probe.MemberProbe;
 import io.jarnetes.launcher.ComponentStatus;
-import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.Fault;
 import io.jarnetes.launcher.directory.FaultFile;
 import io.jarnetes.launcher.directory.MemberSlot;
-import io.jarnetes.launcher.directory.Spoilers;
+import io.jarnetes.launcher.directory.Policy;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
@@ -35,6 +34,7 @@ public final class MemberFaults implements Probe {
     private final Switches switches;
     private final Consumer<String> restore;
     private final Path dir;
+    private final Policy policy;
     private final String program;
 
     /**
@@ -46,6 +46,7 @@ public final class MemberFaults implements Probe {
         this.switches = controls.switches();
         this.restore = controls.restore();
         this.dir = dir;
+        this.policy = controls.policy();
         this.program = program;
     }
 
@@ -125,10 +126,8 @@ public final class MemberFaults implements Probe {
 
     void check(MemberAction action, String name) {
         if (action == MemberAction.MEND) {
-            if (ChallengeFiles.isChallenge(dir)) {
-                throw new IllegalArgumentException(
-                        "mend is off in a challenge, because the repair is your task; "
-                                + Spoilers.hint(dir));
+            if (policy.refusesMend().isPresent()) {
+                throw new IllegalArgumentException(policy.refusesMend().get());
             }
             if (!name.isEmpty()) {
                 throw new IllegalArgumentException("mend is for all members, so name none");

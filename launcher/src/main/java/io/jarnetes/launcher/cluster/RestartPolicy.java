@@ -3,7 +3,6 @@ package io.jarnetes.launcher.cluster;
 import io.jarnetes.base.Failure;
 import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.directory.MemberSlot;
 import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
@@ -22,9 +21,7 @@ public final class RestartPolicy {
     public static boolean blamesFlags(
             UpOptions options, String component, Failure failure, BooleanSupplier keysDamaged) {
         String program = MemberSlot.isName(component) ? "etcd" : component;
-        // A challenge's flags aren't the user's, and a wrong one may be the task.
-        if (options.components().args(program).isEmpty()
-                || ChallengeFiles.isChallenge(options.dataDir())) {
+        if (options.components().args(program).isEmpty()) {
             return false;
         }
         if (failure.kind() != Failure.Kind.OTHER) {

@@ -3,6 +3,7 @@ package io.jarnetes.launcher.cluster;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.launcher.directory.MemberSlot;
+import io.jarnetes.launcher.directory.Policy;
 import io.jarnetes.launcher.directory.StoppedFile;
 import io.jarnetes.launcher.text.UserException;
 import java.util.List;
@@ -41,11 +42,12 @@ public final class Switches {
     private final StoppedFile kept;
     private volatile @Nullable NewMembers newMembers;
 
-    public Switches(Components components, CommandLines lines, Consumer<String> notices) {
+    public Switches(
+            Components components, CommandLines lines, Policy policy, Consumer<String> notices) {
         this.components = components;
         this.lines = lines;
         this.notices = notices;
-        this.kept = new StoppedFile(lines.pki().resolveSibling(""));
+        this.kept = new StoppedFile(policy);
         kept.names().stream().filter(lines.nodeNames()::contains).forEach(stoppedNodes::add);
     }
 
@@ -53,7 +55,7 @@ public final class Switches {
         newMembers = members;
     }
 
-    /** Stops a component or node of a challenge, also over restarts, until somebody starts it. */
+    /** Stops a component or node, also over restarts, until somebody starts it. */
     public synchronized void keepStopped(String name) {
         stop(name);
         kept.add(name);
@@ -176,7 +178,7 @@ public final class Switches {
         }
     }
 
-    /** Restarts the control plane and the simulated nodes, but not what a challenge has stopped. */
+    /** Restarts the control plane and the simulated nodes, but not what is kept stopped. */
     public synchronized void restartAll() {
         restartExcept(kept.names(), () -> {});
     }

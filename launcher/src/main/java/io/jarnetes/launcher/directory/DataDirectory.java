@@ -1,19 +1,14 @@
 package io.jarnetes.launcher.directory;
 
-import io.jarnetes.base.Invocation;
 import io.jarnetes.base.output.Sentence;
-import io.jarnetes.inspect.backup.Backup;
 import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.manifests.Manifests;
-import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Folders;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -65,8 +60,14 @@ public final class DataDirectory implements AutoCloseable {
      * @throws UserException when it is in use, can't be written, or holds something else
      */
     public static DataDirectory open(Path path) {
+        return open(path, Policy.USUAL);
+    }
+
+    public static DataDirectory open(Path path, Policy policy) {
         Path dir = path.toAbsolutePath().normalize();
-        refuseForeign(dir);
+        if (!policy.isManaged()) {
+            refuseForeign(dir);
+        }
         boolean made = !Files.exists(dir);
         try {
             Files.createDirectories(dir);
@@ -107,9 +108,7 @@ public final class DataDirectory implements AutoCloseable {
 
     /** Refuses a directory that contains other files. */
     private static void refuseForeign(Path dir) {
-        if (!Files.isDirectory(dir)
-                || Files.exists(dir.resolve(Remembered.FILE))
-                || ChallengeFiles.isChallenge(dir)) {
+        if (!Files.isDirectory(dir) || Files.exists(dir.resolve(Remembered.FILE))) {
             return;
         }
         try (Stream<Path> files = Folders.list(dir)) {
@@ -186,8 +185,7 @@ public final class DataDirectory implements AutoCloseable {
      * that a component has written. Files of earlier starts are never touched.
      */
     public void discard() {
-        // The author of a challenge may need the remains, which its next start removes.
-        if (!fresh || ChallengeFiles.isChallenge(dir)) {
+        if (!fresh) {
             return;
         }
         try {
@@ -295,6 +293,10 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
+    public static Path consoleAddress(Path dir) {
+        return dir.resolve("console.url");
+    }
+
     public static Path envFile(Path dir) {
         return dir.resolve("jarnetes.env");
     }
@@ -307,15 +309,6 @@ public final class DataDirectory implements AutoCloseable {
     /** Whether no control plane was started here before. */
     public boolean isFresh() {
         return fresh;
-    }
-
-    /** The error message of a command that needs a running control plane. */
-    public static String nothingRuns(Path dir) {
-        if (ChallengeFiles.isChallenge(dir)) {
-            return ChallengeFiles.notRunning(dir);
-        }
-        return "no control plane is ready on %s; start one with `jarnetes up --data-dir %s`"
-                .formatted(dir, ShellSyntax.current().quoted(dir));
     }
 
     public Path path() {
@@ -369,28 +362,5 @@ public final class DataDirectory implements AutoCloseable {
                                                         !folder.equals(all.dir().resolve(name)))
                                                 .stream()))
                 .toList();
-    }
-
-    /** Opens any backup, including a stopped cluster's data directory with its encryption keys. */
-    public static Backup openBackup(Path source, Backup.Damage damage, Invocation invocation) {
-        if (Files.isDirectory(source) && DirectoryLock.isHeld(source)) {
-            throw new UserException(
-                    source
-                            + " is in use by a running cluster; "
-                            + (damage == Backup.Damage.SALVAGE
-                                    ? "copy it now, and name the copy"
-                                    : "read that with --data-dir " + source));
-        }
-        Path keys = Remembered.read(source).encryptionConfig();
-        // The folders etcd-N are outdated once a manifest names another one.
-        Path data =
-                movedFolders(source).stream()
-                        .max(
-                                Comparator.comparingLong(folder ->
-                                        MemberData.read(folder)
-                                                .map(MemberData::revision)
-                                                .orElse(0L)))
-                        .orElse(source);
-        return Backup.open(data, Files.isReadable(keys) ? keys : null, damage, invocation);
     }
 }

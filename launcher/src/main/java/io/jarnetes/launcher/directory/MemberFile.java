@@ -31,9 +31,9 @@ public final class MemberFile {
      */
     public record Advice(String name, boolean learner, String cause, List<String> commands) {
 
-        public String sentence(Path dir) {
+        public String sentence(Policy policy) {
             String cure = "run `" + String.join("`, then `", commands) + "`";
-            return cause + "; " + Spoilers.cureOrHint(dir, cure);
+            return cause + "; " + policy.cure(cure);
         }
 
         /**
@@ -123,7 +123,8 @@ public final class MemberFile {
         return unstarted(dir).stream().filter(advice -> !advice.learner()).count();
     }
 
-    public static void writeUnstarted(Path dir, List<Advice> all) throws IOException {
+    public static void writeUnstarted(Path dir, List<Advice> all, Policy policy)
+            throws IOException {
         if (all.isEmpty()) {
             Files.deleteIfExists(dir.resolve(UNSTARTED));
             return;
@@ -137,8 +138,7 @@ public final class MemberFile {
                                                 each.name(),
                                                 each.learner(),
                                                 each.cause(),
-                                                Spoilers.cureOrHint(
-                                                        dir, String.join("\t", each.commands()))))
+                                                policy.cure(String.join("\t", each.commands()))))
                         .collect(Collectors.joining()));
     }
 

@@ -1,7 +1,6 @@
 package io.jarnetes.launcher.directory;
 
 import io.jarnetes.base.output.Sentence;
-import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,15 +8,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The components and nodes that a challenge has stopped, and that a start leaves stopped. */
-public record StoppedFile(Path dataDir) {
+/** The components and nodes that a start leaves stopped. */
+public record StoppedFile(Policy policy) {
     private Path file() {
-        return ChallengeFiles.folder(dataDir).resolve("stopped");
+        return policy.stoppedFile().orElseThrow();
     }
 
     public List<String> names() {
         try {
-            return Files.exists(file()) ? Files.readAllLines(file()) : List.of();
+            return policy.stoppedFile().isPresent() && Files.exists(file())
+                    ? Files.readAllLines(file())
+                    : List.of();
         } catch (IOException e) {
             throw new UserException(file() + " can't be read: " + Sentence.of(e), e);
         }

@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.install;
 
 import io.jarnetes.launcher.timeout.ProgressTimeout;
+import io.jarnetes.launcher.up.Detached;
 import io.jarnetes.os.Platform;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -56,7 +57,7 @@ final class Jobs implements AutoCloseable {
     /** Prepares a JVM without the settings that are meant for the user's own programs. */
     static ProcessBuilder builder(List<String> command) {
         ProcessBuilder builder = Platform.current().process(command).redirectErrorStream(true);
-        JvmFlags.OPTION_VARIABLES.forEach(builder.environment()::remove);
+        Detached.OPTION_VARIABLES.forEach(builder.environment()::remove);
         builder.environment()
                 .keySet()
                 .removeIf(name ->

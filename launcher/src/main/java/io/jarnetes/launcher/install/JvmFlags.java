@@ -15,10 +15,6 @@ import java.util.function.BiConsumer;
 /** The lists in {@code jvm-flags.txt}, which explains them. */
 public final class JvmFlags {
 
-    /** The variables from which every JVM takes further options. */
-    public static final List<String> OPTION_VARIABLES =
-            List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
-
     /**
      * Chooses the list of flags for a command.
      *

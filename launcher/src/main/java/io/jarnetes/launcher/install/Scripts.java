@@ -2,6 +2,7 @@ package io.jarnetes.launcher.install;
 
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.text.ShellSyntax;
+import io.jarnetes.launcher.up.Detached;
 import io.jarnetes.os.Platform;
 import io.jarnetes.os.UserShell;
 import io.jarnetes.text.Shell;
@@ -210,7 +211,7 @@ final class Scripts {
         Map<String, String> home = Map.of("JARNETES_JVM", javaHome.toString());
         return CMD.replace("{mark}", MARK)
                 .replace("{lib}", Installation.LIB + "\\" + installation.home().getFileName())
-                .replace("{variables}", String.join(" ", JvmFlags.OPTION_VARIABLES))
+                .replace("{variables}", String.join(" ", Detached.OPTION_VARIABLES))
                 .replace("{version}", flags.fit(javaHome) ? flags.line("version") : "none")
                 .replace("{word}", named ? program : "%~1")
                 .replace("{rules}", cmdRules(new Caches(installation.jar())))

@@ -3,9 +3,9 @@ package io.jarnetes.launcher.keys;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
+import io.jarnetes.launcher.directory.Policy;
 import io.jarnetes.launcher.directory.PrivateFile;
 import io.jarnetes.launcher.directory.Remembered;
-import io.jarnetes.launcher.directory.Spoilers;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
@@ -22,17 +22,19 @@ import java.util.stream.Collectors;
 public final class KeyRepair {
 
     private final Path dir;
+    private final Policy policy;
     private final ClusterPki cluster;
     private final EncryptionFiles files;
     private final Consumer<String> out;
     private boolean changed;
 
-    public KeyRepair(Path dir, Consumer<String> out) {
+    public KeyRepair(Path dir, Policy policy, Consumer<String> out) {
         if (!Remembered.read(dir).exists()) {
             throw new UserException(
                     dir + " isn't a data directory of `up`; name one with --data-dir");
         }
         this.dir = dir;
+        this.policy = policy;
         this.cluster = ClusterPki.ofLastStart(dir);
         this.files = EncryptionFiles.of(dir);
         this.out = out;
@@ -82,8 +84,7 @@ public final class KeyRepair {
                         "no known key decrypts "
                                 + UnreadableValues.describe(lost)
                                 + "; "
-                                + Spoilers.cureOrHint(
-                                        dir, "`jarnetes status` says what you can do"));
+                                + policy.cure("`jarnetes status` says what you can do"));
             }
         } catch (IOException e) {
             if (deleteLost || !all.isEmpty()) {

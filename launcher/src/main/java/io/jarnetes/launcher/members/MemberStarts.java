@@ -18,7 +18,7 @@ import io.jarnetes.launcher.directory.FaultFile;
 import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.directory.MemberList;
 import io.jarnetes.launcher.directory.MemberSlot;
-import io.jarnetes.launcher.directory.Spoilers;
+import io.jarnetes.launcher.directory.Policy;
 import io.jarnetes.launcher.directory.Swap;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
@@ -42,6 +42,7 @@ public final class MemberStarts implements Switches.NewMembers, AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     private final Path dir;
+    private final Policy policy;
     private final CommandLines lines;
     private final Components components;
     private final EtcdMembers members;
@@ -64,6 +65,7 @@ public final class MemberStarts implements Switches.NewMembers, AutoCloseable {
      */
     public MemberStarts(
             Path dir,
+            Policy policy,
             UpOptions options,
             CommandLines lines,
             Components components,
@@ -71,12 +73,13 @@ public final class MemberStarts implements Switches.NewMembers, AutoCloseable {
             Consumer<String> notices,
             Runnable onEndpoints) {
         this.dir = dir;
+        this.policy = policy;
         this.lines = lines;
         this.components = components;
         this.members = members;
         this.notices = notices;
         this.onEndpoints = onEndpoints;
-        this.membership = new Membership(dir, options, lines, notices, this::changed);
+        this.membership = new Membership(dir, policy, options, lines, notices, this::changed);
         ourServers.add(lines.etcdServersFlag());
     }
 
@@ -94,7 +97,7 @@ public final class MemberStarts implements Switches.NewMembers, AutoCloseable {
                         "`%s` shows backups".formatted(new Cures(dir).jarnetes("snapshot", "list"));
                 notices.accept(
                         "no member of etcd has data, so this is a new, empty cluster; "
-                                + Spoilers.cureOrHint(dir, cure));
+                                + policy.cure(cure));
             }
         } catch (UserException e) {
             refusal = Sentence.of(e);

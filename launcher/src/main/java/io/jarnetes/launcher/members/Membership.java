@@ -11,6 +11,7 @@ import io.jarnetes.launcher.directory.MemberFile.Advice;
 import io.jarnetes.launcher.directory.MemberList;
 import io.jarnetes.launcher.directory.MemberSlot;
 import io.jarnetes.launcher.directory.MemberSlot.Role;
+import io.jarnetes.launcher.directory.Policy;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,6 +36,7 @@ final class Membership {
     private static final List<String> DEFAULT_URL = List.of("http://localhost:2380");
 
     private final Path dir;
+    private final Policy policy;
     private final CommandLines lines;
     private final MemberUrls urls;
     private final Cures cures;
@@ -59,14 +61,16 @@ final class Membership {
      */
     Membership(
             Path dir,
+            Policy policy,
             UpOptions options,
             CommandLines lines,
             Consumer<String> notices,
             Runnable onChange) {
         this.dir = dir;
+        this.policy = policy;
         this.lines = lines;
         this.urls = new MemberUrls(options, lines);
-        this.oneCluster = new OneCluster(dir, lines::members);
+        this.oneCluster = new OneCluster(dir, policy, lines::members);
         this.cures = new Cures(dir);
         this.notices = notices;
         this.onChange = onChange;
@@ -186,7 +190,7 @@ final class Membership {
         Optional<String> problem = urls.problem(member);
         if (problem.isPresent() && reported.add(problem.get())) {
             String cure =
-                    cures.recommend(
+                    policy.recommend(
                             cures.updateMember(member.id(), lines.peerUrl(slot.peerPort())));
             notices.accept("%s keeps its port: %s; %s".formatted(slot.name(), problem.get(), cure));
         }
@@ -209,7 +213,7 @@ final class Membership {
 
     private void recordUnstarted(List<Advice> advice) {
         try {
-            MemberFile.writeUnstarted(dir, advice);
+            MemberFile.writeUnstarted(dir, advice, policy);
         } catch (IOException e) {
             notices.accept(
                     "`status` can't show the members that haven't started: " + Sentence.of(e));
@@ -256,7 +260,7 @@ final class Membership {
                 .findFirst()
                 .map(advice ->
                         "`up` names etcd's members etcd-N, regardless of the name in `etcdctl member add`; %s"
-                                .formatted(cures.recommend(cures.startMember(advice.name()))));
+                                .formatted(policy.recommend(cures.startMember(advice.name()))));
     }
 
     /** Admits added members that reuse the peer port of a removed one whose folder is deleted. */
@@ -388,6 +392,7 @@ final class Membership {
 
     private StartAdvice advice() {
         return new StartAdvice(
+                policy,
                 list,
                 urls,
                 lines.members().stream()
@@ -397,6 +402,6 @@ final class Membership {
     }
 
     private UserException refusal(Advice advice) {
-        return new UserException(advice.sentence(dir));
+        return new UserException(advice.sentence(policy));
     }
 }

@@ -6,7 +6,7 @@ import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.directory.MemberFile;
 import io.jarnetes.launcher.directory.MemberList;
-import io.jarnetes.launcher.directory.Spoilers;
+import io.jarnetes.launcher.directory.Policy;
 import io.jarnetes.launcher.directory.Swap;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 public final class OneCluster {
 
     private final Path dir;
+    private final Policy policy;
     private final Supplier<List<CommandLines.Member>> members;
 
     /** What each member had when it was last known to belong. */
@@ -36,8 +37,9 @@ public final class OneCluster {
     /** The members that were allowed to start without data. */
     private final Set<String> empty = new HashSet<>();
 
-    public OneCluster(Path dir, Supplier<List<CommandLines.Member>> members) {
+    public OneCluster(Path dir, Policy policy, Supplier<List<CommandLines.Member>> members) {
         this.dir = dir;
+        this.policy = policy;
         this.members = members;
     }
 
@@ -253,7 +255,6 @@ public final class OneCluster {
                 "`%s` restores all of them together, from a snapshot or from the folder of a stopped member"
                         .formatted(command.strip());
         return new UserException(
-                "etcd's members don't form one cluster: %s; %s"
-                        .formatted(why, Spoilers.cureOrHint(dir, cure)));
+                "etcd's members don't form one cluster: %s; %s".formatted(why, policy.cure(cure)));
     }
 }

@@ -2,10 +2,10 @@ package io.jarnetes.launcher.members;
 
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.launcher.advice.Cures;
-import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.directory.MemberFile.Advice;
 import io.jarnetes.launcher.directory.MemberList;
+import io.jarnetes.launcher.directory.Policy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +16,11 @@ import java.util.Optional;
  * @param survivors the members that have their data
  */
 record StartAdvice(
-        MemberList list, MemberUrls urls, List<CommandLines.Member> survivors, Cures cures) {
+        Policy policy,
+        MemberList list,
+        MemberUrls urls,
+        List<CommandLines.Member> survivors,
+        Cures cures) {
 
     /** For {@code member start} without an earlier {@code etcdctl member add}. */
     Advice notAdded(String name) {
@@ -71,9 +75,7 @@ record StartAdvice(
         return new Advice(
                 name,
                 member.learner(),
-                ChallengeFiles.isChallenge(cures.dir())
-                        ? cause
-                        : withQuorum(cause + ", so it must be replaced"),
+                policy.explains() ? withQuorum(cause + ", so it must be replaced") : cause,
                 canHaveQuorum()
                         ? cures.replaceMember(lost, member.id(), member.learner(), replacementAdded)
                         : cures.restoreFrom(survivors));

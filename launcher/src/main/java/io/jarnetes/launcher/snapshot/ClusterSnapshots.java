@@ -9,7 +9,6 @@ import io.jarnetes.inspect.backup.BackupFile;
 import io.jarnetes.inspect.backup.Steps;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.ControlClient;
 import io.jarnetes.launcher.cluster.ControlPort;
@@ -20,6 +19,7 @@ import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.directory.MemberFile;
 import io.jarnetes.launcher.directory.MemberList;
+import io.jarnetes.launcher.directory.Policy;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.directory.Staging;
 import io.jarnetes.launcher.directory.StatusFile;
@@ -43,6 +43,7 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterSnapshots {
 
     private final Path dir;
+    private final Policy policy;
     private final Invocation invocation;
     private final Remembered remembered;
     private final UpOptions options;
@@ -53,8 +54,9 @@ public final class ClusterSnapshots {
     /**
      * @param remembered of a directory that holds a cluster
      */
-    public ClusterSnapshots(Path dir, Remembered remembered, Invocation invocation) {
+    public ClusterSnapshots(Path dir, Policy policy, Remembered remembered, Invocation invocation) {
         this.dir = dir;
+        this.policy = policy;
         this.invocation = invocation;
         this.remembered = remembered;
         this.options = remembered.lastStart();
@@ -71,7 +73,7 @@ public final class ClusterSnapshots {
     public long save(Path file, Instant now) {
         try (TemporaryFolder folder = new TemporaryFolder(invocation.env());
                 Backup backup =
-                        DataDirectory.openBackup(
+                        Backups.open(
                                 source(folder), Backup.Damage.REFUSE_WITHOUT_FLAG, invocation);
                 Steps steps = new Steps(invocation)) {
             steps.begin("Writing " + file);
@@ -111,7 +113,7 @@ public final class ClusterSnapshots {
                                         + Sentence.of(e));
             }
         }
-        return Survivors.newest(dir, lines.members(), folder, invocation);
+        return Survivors.newest(dir, policy, lines.members(), folder, invocation);
     }
 
     /**
@@ -169,7 +171,7 @@ public final class ClusterSnapshots {
             throw new UserException(
                     "a temporary control plane can't be restored; start one with `jarnetes up --temporary --from FILE`");
         }
-        ControlClient up = runs ? ControlClient.of(dir, invocation, "snapshot") : null;
+        ControlClient up = runs ? ControlClient.of(dir, policy, invocation, "snapshot") : null;
         if (!runs && members().anyMatch(MemberData::isInUse)) {
             throw new UserException(
                     "members of etcd run on "
@@ -239,8 +241,7 @@ public final class ClusterSnapshots {
 
     private void report(Path source, long revision, Optional<Path> formerKeys) {
         PrintStream out = invocation.out();
-        // A challenge may have other faults.
-        String state = ChallengeFiles.isChallenge(dir) ? "has restarted" : "is ready";
+        String state = policy.expectsHealth() ? "is ready" : "has restarted";
         out.printf(
                 "restored %s at revision %s; %s%n",
                 source, revision, runs ? "the control plane " + state : "the next start uses it");

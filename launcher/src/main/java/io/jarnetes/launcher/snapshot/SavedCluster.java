@@ -7,13 +7,13 @@ import io.jarnetes.inspect.backup.Backup;
 import io.jarnetes.inspect.backup.Steps;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.cluster.CommandLines;
-import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.ExtraArgs;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.directory.Staging;
 import io.jarnetes.launcher.directory.Swap;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.up.InitialData;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A backup that is to be restored, into a cluster or as a new one. */
-public final class SavedCluster implements AutoCloseable {
+public final class SavedCluster implements InitialData {
 
     /** More writes than a cluster can have had since the revision that we know of. */
     private static final long REVISION_MARGIN = 1_000_000_000;
@@ -49,8 +49,7 @@ public final class SavedCluster implements AutoCloseable {
      * @throws UserException if it has no Kubernetes cluster
      */
     public static SavedCluster open(Path source, Invocation invocation) {
-        Backup backup =
-                DataDirectory.openBackup(source, Backup.Damage.REFUSE_WITHOUT_FLAG, invocation);
+        Backup backup = Backups.open(source, Backup.Damage.REFUSE_WITHOUT_FLAG, invocation);
         try {
             return new SavedCluster(source, backup, invocation);
         } catch (IOException e) {
@@ -70,7 +69,7 @@ public final class SavedCluster implements AutoCloseable {
                         .withNodes(settings.workers() ? usual.nodes() : settings.nodes());
     }
 
-    /** The holder of its leader leases; empty if that isn't known. */
+    @Override
     public String identity() {
         return settings == null ? "" : settings.identity();
     }
@@ -85,11 +84,7 @@ public final class SavedCluster implements AutoCloseable {
                                 .formatted(String.join(" and ", alarms)));
     }
 
-    /**
-     * Restores this cluster into a data directory whose members have no data yet.
-     *
-     * @return see {@link #clearedAlarms}
-     */
+    @Override
     public Optional<String> fill(Path dir) {
         EncryptionKeys keys = new EncryptionKeys(dir, Remembered.read(dir));
         Path needed = keys(keys, null, "--kube-apiserver-arg encryption-provider-config=FILE");

@@ -11,6 +11,7 @@ import io.jarnetes.inspect.TemporaryFolder;
 import io.jarnetes.inspect.backup.Backup;
 import io.jarnetes.launcher.cluster.CommandLines.Member;
 import io.jarnetes.launcher.directory.MemberData;
+import io.jarnetes.launcher.directory.Policy;
 import io.jarnetes.launcher.members.OneCluster;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
@@ -35,7 +36,11 @@ final class Survivors {
      * @throws UserException if none has data, or it isn't clear which are the cluster
      */
     static Path newest(
-            Path dir, List<Member> members, TemporaryFolder temporary, Invocation invocation)
+            Path dir,
+            Policy policy,
+            List<Member> members,
+            TemporaryFolder temporary,
+            Invocation invocation)
             throws IOException {
         List<Member> readable = new ArrayList<>();
         List<MemberData> running = new ArrayList<>();
@@ -52,7 +57,7 @@ final class Survivors {
         if (!running.isEmpty()) {
             readable.removeIf(member -> !matchesAny(member, running));
         }
-        List<Member> agreeing = new OneCluster(dir, () -> readable).majority();
+        List<Member> agreeing = new OneCluster(dir, policy, () -> readable).majority();
         List<Member> ordered =
                 agreeing.stream()
                         .sorted(Comparator.comparingLong(member -> -lastIndex(member.folder())))

@@ -3,7 +3,7 @@ package io.jarnetes.launcher.staticpods;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.directory.MemberData;
-import io.jarnetes.launcher.directory.Spoilers;
+import io.jarnetes.launcher.directory.Policy;
 import io.jarnetes.launcher.manifests.Manifest;
 import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.text.UserException;
@@ -30,7 +30,11 @@ public final class ManifestRules {
 
     /** Why the program can't be started from this valid manifest; empty if it can. */
     public static Optional<String> refusal(
-            Manifests manifests, Manifest manifest, String program, CommandLines lines) {
+            Manifests manifests,
+            Manifest manifest,
+            String program,
+            CommandLines lines,
+            Policy policy) {
         if (!manifest.program().matches("(/usr/local/bin/)?" + program)) {
             return Optional.of(
                     "exec: %s: executable file not found in $PATH; this Pod has only %s"
@@ -44,11 +48,15 @@ public final class ManifestRules {
             return Optional.of("--" + flag + " and its volume must have absolute paths");
         }
         return path.filter(_ -> etcd)
-                .flatMap(folder -> memberRefusal(manifests, manifest, folder, lines));
+                .flatMap(folder -> memberRefusal(manifests, manifest, folder, lines, policy));
     }
 
     private static Optional<String> memberRefusal(
-            Manifests manifests, Manifest manifest, Path folder, CommandLines lines) {
+            Manifests manifests,
+            Manifest manifest,
+            Path folder,
+            CommandLines lines,
+            Policy policy) {
         List<CommandLines.Member> others =
                 lines.members().stream()
                         .filter(each -> !each.name().equals(manifest.key()))
@@ -60,10 +68,7 @@ public final class ManifestRules {
             if (!MemberData.exists(folder)) {
                 String cure =
                         "restore a snapshot into it with `etcdutl snapshot restore FILE --data-dir FOLDER`";
-                return Optional.of(
-                        folder
-                                + " has no data for etcd; "
-                                + Spoilers.cureOrHint(manifests.dir(), cure));
+                return Optional.of(folder + " has no data for etcd; " + policy.cure(cure));
             }
             if (others.stream().anyMatch(other -> other.folder().equals(folder))) {
                 return Optional.of(folder + " belongs to another member");
@@ -79,6 +84,6 @@ public final class ManifestRules {
                         "--"
                                 + flag
                                 + " would separate this member from its data or from the others; "
-                                + Spoilers.cureOrHint(manifests.dir(), recovery));
+                                + policy.cure(recovery));
     }
 }

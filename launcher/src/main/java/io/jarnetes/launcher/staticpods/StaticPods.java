@@ -7,7 +7,6 @@ import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.ComponentStatus.State;
-import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.CommandLines.Line;
 import io.jarnetes.launcher.cluster.Component;
@@ -18,8 +17,8 @@ import io.jarnetes.launcher.cluster.LeaderLease;
 import io.jarnetes.launcher.cluster.Survey;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.MemberSlot;
+import io.jarnetes.launcher.directory.Policy;
 import io.jarnetes.launcher.directory.Remembered;
-import io.jarnetes.launcher.directory.Spoilers;
 import io.jarnetes.launcher.manifests.Manifest;
 import io.jarnetes.launcher.manifests.ManifestReview;
 import io.jarnetes.launcher.manifests.ManifestWriter;
@@ -76,6 +75,7 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
     }
 
     private final Manifests manifests;
+    private final Policy policy;
     private final CommandLines lines;
     private final Components components;
     private final ServerTime time;
@@ -101,11 +101,13 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
 
     public StaticPods(
             Manifests manifests,
+            Policy policy,
             CommandLines lines,
             Components components,
             ServerTime time,
             Consumer<String> notices) {
         this.manifests = manifests;
+        this.policy = policy;
         this.lines = lines;
         this.components = components;
         this.time = time;
@@ -124,7 +126,8 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
             Active next = next(line);
             ContainerRun run = Objects.requireNonNull(next.run());
             Optional<String> refusal =
-                    ManifestRules.refusal(manifests, next.manifest(), line.program(), lines);
+                    ManifestRules.refusal(
+                            manifests, next.manifest(), line.program(), lines, policy);
             if (refusal.isPresent()) {
                 Program refused =
                         new Contained(new Contained.Refused(line.program(), refusal.get()), run);
@@ -160,8 +163,7 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
             throw e;
         }
         applied.put(name, manifest.pod());
-        // In a challenge, the overridden flag may be the fault to find.
-        if (!active.containsKey(name) && !ChallengeFiles.isChallenge(manifests.dir())) {
+        if (!active.containsKey(name) && policy.explains()) {
             writer.describeOverrides(manifest).ifPresent(notices);
         }
         return activate(manifest);
@@ -179,9 +181,7 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
                         ? before.pod()
                         : new StaticPod(
                                 manifest.running(),
-                                Spoilers.removeFrom(
-                                        manifests.dir(),
-                                        new ManifestReview(manifests).warnings(manifest)),
+                                policy.shown(new ManifestReview(manifests).warnings(manifest)),
                                 time.clock());
         Active now = new Active(manifest, pod, manifest.isComponent() ? pod.start() : null);
         active.put(manifest.key(), now);

@@ -3,11 +3,11 @@ package io.jarnetes.launcher.status;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.launcher.advice.Finding;
+import io.jarnetes.launcher.challenge.files.ChallengePolicy;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.LeaderLease;
 import io.jarnetes.launcher.directory.MemberList;
 import io.jarnetes.launcher.directory.MemberSlot;
-import io.jarnetes.launcher.directory.Spoilers;
 import io.jarnetes.launcher.manifests.Manifest;
 import io.jarnetes.launcher.manifests.ManifestReview;
 import io.jarnetes.launcher.manifests.ManifestWriter;
@@ -53,7 +53,8 @@ record ManifestCheck(Evidence seen, Findings found, Manifests manifests) {
     /** Remarks on files and fields that have no effect. */
     void warn(List<Manifest> files) {
         List<String> names = lines().stream().map(CommandLines.Line::component).toList();
-        Spoilers.removeFrom(manifests.dir(), new ManifestReview(manifests).warnings(files, names))
+        ChallengePolicy.orUsual(manifests.dir())
+                .shown(new ManifestReview(manifests).warnings(files, names))
                 .forEach(seen.table()::remark);
     }
 

@@ -11,6 +11,7 @@ import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.LabContainer;
 import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.directory.MemberFile;
+import io.jarnetes.launcher.directory.Policy;
 import io.jarnetes.launcher.members.OneCluster;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
@@ -167,7 +168,8 @@ record MemberRepairs(Evidence seen, ListedMembers list) {
                         .toList();
         try {
             List<CommandLines.Member> majority =
-                    new OneCluster(cures().dir(), seen.survey().lines()::members).majority();
+                    new OneCluster(cures().dir(), Policy.USUAL, seen.survey().lines()::members)
+                            .majority();
             return newest(intact.stream().filter(member -> majority.contains(member.member())));
         } catch (UserException noMajority) {
             return newest(intact.stream());

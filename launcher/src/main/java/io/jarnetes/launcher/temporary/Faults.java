@@ -80,9 +80,9 @@ public final class Faults {
         running.awaitReactions();
     }
 
-    /** Runs a reset to a state in which exactly these nodes were stopped. */
+    /** Restores the objects, and then stops or starts nodes until exactly these are stopped. */
     synchronized void reset(List<String> stopped, Runnable restoreObjects) {
-        // This comes first, because a webhook or policy of the last test may lock the nodes out.
+        // Objects come first, because a webhook or policy of the last test may lock the nodes out.
         restoreObjects.run();
         List<String> now = switches.stoppedNodes();
         if (!now.equals(stopped)) {
@@ -132,10 +132,7 @@ public final class Faults {
                 answer = api.send("PUT", NODES + name + "/status", edited);
             }
         } while (answer.code() == 409 && ++attempts < WRITE_ATTEMPTS);
-        if (!answer.ok() && answer.code() != 404) {
-            throw new UserException(
-                    "the status of " + name + " can't be written: " + answer.text());
-        }
+        var _ = Running.found(answer);
     }
 
     private String checked(String node) {

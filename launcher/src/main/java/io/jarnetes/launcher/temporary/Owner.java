@@ -20,12 +20,12 @@ import java.util.concurrent.CompletableFuture;
  * reason. Each command is answered with one line on standard output, {@code ok COMMAND} or {@code
  * error COMMAND: REASON}. If it has a result, those lines come first, each after {@code "| "}.
  */
-public final class Owner {
+public final class Owner implements AutoCloseable {
 
     private final BufferedReader commands;
     private final PrintStream out;
     private final CompletableFuture<Void> stop;
-    private final CompletableFuture<RunningCluster> cluster = new CompletableFuture<>();
+    private final CompletableFuture<TestControls> tests = new CompletableFuture<>();
     private boolean kept;
 
     /**
@@ -44,7 +44,14 @@ public final class Owner {
 
     /** Starts to carry out the owner's commands. */
     public void serve(RunningCluster ready) {
-        cluster.complete(ready);
+        tests.complete(new TestControls(ready));
+    }
+
+    @Override
+    public void close() {
+        if (tests.isDone()) {
+            tests.join().close();
+        }
     }
 
     private void run() {
@@ -88,29 +95,27 @@ public final class Owner {
     /** Returns the lines of the command's result. */
     private List<String> run(String command, String argument) {
         switch (command) {
-            case "save" -> cluster.join().temporary().save(argument);
-            case "reset" -> cluster.join().temporary().reset(argument);
+            case "save" -> tests.join().save(argument);
+            case "reset" -> tests.join().reset(argument);
             case "advance" -> {
                 Duration by = duration(argument);
-                cluster.join().temporary().advance(by);
+                tests.join().advance(by);
             }
             case "token" -> {
-                return List.of(cluster.join().temporary().tests().standIns().token(argument));
+                return List.of(tests.join().standIns().token(argument));
             }
             case "redirect" -> {
-                return List.of(cluster.join().temporary().tests().standIns().redirect(argument));
+                return List.of(tests.join().standIns().redirect(argument));
             }
-            case "end-redirect" ->
-                    cluster.join().temporary().tests().standIns().endRedirect(argument);
-            case "restart-apiserver" ->
-                    cluster.join().temporary().tests().faults().restartApiServer();
-            case "stop-node" -> cluster.join().temporary().tests().faults().stopNode(argument);
-            case "start-node" -> cluster.join().temporary().tests().faults().startNode(argument);
-            case "compact" -> cluster.join().temporary().tests().faults().compact();
-            case "kubeconfig" -> cluster.join().kubeconfig();
-            case "record" -> NoteCommands.record(cluster.join().tap(), out);
+            case "end-redirect" -> tests.join().standIns().endRedirect(argument);
+            case "restart-apiserver" -> tests.join().faults().restartApiServer();
+            case "stop-node" -> tests.join().faults().stopNode(argument);
+            case "start-node" -> tests.join().faults().startNode(argument);
+            case "compact" -> tests.join().faults().compact();
+            case "kubeconfig" -> tests.join().kubeconfig();
+            case "record" -> NoteCommands.record(tests.join().tap(), out);
             case "notes" -> {
-                return NoteCommands.notes(cluster.join().tap(), argument);
+                return NoteCommands.notes(tests.join().tap(), argument);
             }
             case "keep" -> kept = true;
             default ->

@@ -1,13 +1,12 @@
 package io.jarnetes.launcher.temporary;
 
-import io.jarnetes.apiserver.server.overrides.Overrides;
-import io.jarnetes.base.Program;
-import io.jarnetes.launcher.cluster.CommandLines;
-import io.jarnetes.launcher.cluster.Switches;
+import io.jarnetes.base.probe.Tap;
 import io.jarnetes.launcher.reset.Snapshots;
-import io.jarnetes.pki.PkiDirectory;
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.up.ClusterParts;
+import io.jarnetes.launcher.up.RunningCluster;
 import java.nio.file.Path;
-import java.time.Clock;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,22 +15,8 @@ import org.jspecify.annotations.Nullable;
 /** The state that tests build up in one control plane: snapshots, faults, tokens and redirects. */
 public final class TestControls implements AutoCloseable {
 
-    /**
-     * The parts of the control plane that tests act on.
-     *
-     * @param programs those that run; kept current by the caller
-     */
-    public record Parts(
-            List<Program> programs,
-            CommandLines lines,
-            PkiDirectory pki,
-            Switches switches,
-            Overrides overrides,
-            Clock clock,
-            Path dataDir) {}
-
-    private final Parts parts;
-    private final Snapshots snapshots;
+    private final RunningCluster cluster;
+    private final ClusterParts parts;
     private final Running running;
     private final Map<String, List<String>> stoppedNodes = new HashMap<>();
 
@@ -39,33 +24,68 @@ public final class TestControls implements AutoCloseable {
     private @Nullable Faults faults;
 
     private @Nullable StandIns standIns;
+    private volatile @Nullable Snapshots snapshots;
 
-    /**
-     * @param snapshots is closed with this
-     */
-    public TestControls(Parts parts, Snapshots snapshots) {
-        this.parts = parts;
-        this.snapshots = snapshots;
-        this.running = new Running(parts.programs(), parts.lines(), parts.pki());
+    public TestControls(RunningCluster cluster) {
+        this.cluster = cluster;
+        this.parts = cluster.parts();
+        this.running = new Running(parts.running(), parts.lines(), cluster.pki());
+    }
+
+    private void requireTemporary() {
+        if (!parts.options().temporary()) {
+            throw new UserException(
+                    "only a temporary control plane can save and reset its state and move its time: start it with `up --temporary`");
+        }
+    }
+
+    private Snapshots snapshots() {
+        requireTemporary();
+        if (snapshots == null) {
+            snapshots =
+                    new Snapshots(
+                            cluster.etcdEndpoints(),
+                            cluster.insecureEtcd() ? null : cluster.pki(),
+                            parts.running());
+        }
+        return snapshots;
+    }
+
+    public void advance(Duration by) {
+        requireTemporary();
+        parts.time().advance(by);
+    }
+
+    Path kubeconfig() {
+        return cluster.kubeconfig();
+    }
+
+    Tap tap() {
+        return parts.controls().members().tap();
     }
 
     public synchronized Faults faults() {
         if (faults == null) {
-            faults = new Faults(running, parts.switches(), parts.overrides(), parts.clock());
+            faults =
+                    new Faults(
+                            running,
+                            parts.controls().switches(),
+                            parts.overrides(),
+                            parts.time().clock());
         }
         return faults;
     }
 
     public synchronized StandIns standIns() {
         if (standIns == null) {
-            standIns = new StandIns(running, parts.overrides(), parts.dataDir());
+            standIns = new StandIns(running, parts.overrides(), cluster.dataDir());
         }
         return standIns;
     }
 
     public synchronized void save(String name) {
-        snapshots.save(name);
-        stoppedNodes.put(name, parts.switches().stoppedNodes());
+        snapshots().save(name);
+        stoppedNodes.put(name, parts.controls().switches().stoppedNodes());
     }
 
     /** Restores the objects, and stops or starts nodes so that those run that ran at the save. */
@@ -78,7 +98,7 @@ public final class TestControls implements AutoCloseable {
     }
 
     private void restoreObjects(String name) {
-        snapshots.reset(name);
+        snapshots().reset(name);
         if (faults != null || standIns != null) {
             // The next test must not get the permissions or webhooks of the last one, nor
             // informers that are still backing off from its conversion webhook.
@@ -88,6 +108,8 @@ public final class TestControls implements AutoCloseable {
 
     @Override
     public void close() {
-        snapshots.close();
+        if (snapshots != null) {
+            snapshots.close();
+        }
     }
 }

@@ -1,144 +1,113 @@
 package io.jarnetes.launcher.up;
 
-import io.jarnetes.base.Program;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.challenge.files.ChallengeFiles;
-import io.jarnetes.launcher.challenge.running.RunningChallenge;
-import io.jarnetes.launcher.cli.UpConsole;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.ComponentRules;
 import io.jarnetes.launcher.directory.DataDirectory;
+import io.jarnetes.launcher.directory.Policy;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.directory.Staging;
 import io.jarnetes.launcher.directory.Swap;
 import io.jarnetes.launcher.manifests.Manifests;
-import io.jarnetes.launcher.snapshot.SavedCluster;
 import io.jarnetes.launcher.staticpods.ManifestRules;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.workers.DockerWorkers;
 import io.jarnetes.launcher.workers.WorkerRules;
 import io.jarnetes.os.Platform;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Checks the options and prepares the data directory for a {@link RunningCluster}. */
 public final class ClusterSetup {
 
     private ClusterSetup() {}
 
-    /**
-     * Starts everything, but returns early, without being ready, once {@code stop} completes.
-     *
-     * @param staticPods whether to enable static Pods; false doesn't disable them
-     * @param programs all programs, by name
-     * @param from the data of a new cluster, which is closed when it has been copied; null for none
-     * @param notReady receives the causes if an existing cluster can't become ready. The start then
-     *     waits for a repair. If it is null, the start fails instead
-     */
+    /** Starts everything, but returns early, without being ready, once {@code stop} completes. */
     public static RunningCluster start(
-            UpOptions options,
-            boolean staticPods,
-            Map<String, Supplier<Program>> programs,
-            boolean inLab,
-            @Nullable SavedCluster from,
-            @Nullable UpConsole console,
-            Progress progress,
-            @Nullable Consumer<String> notReady,
-            CompletableFuture<Void> stop) {
-        UpProcess.stopIfLeftBehind(options.dataDir(), progress::notice);
-        DataDirectory directory = DataDirectory.open(options.dataDir());
+            StartPlan plan, Progress progress, CompletableFuture<Void> stop) {
+        Policy policy = plan.tools().policy();
+        UpProcess.stopIfLeftBehind(plan.options().dataDir(), progress::notice);
+        DataDirectory directory = DataDirectory.open(plan.options().dataDir(), policy);
         DockerWorkers workers = new DockerWorkers(directory.path());
         try {
-            check(directory, options);
-            if (staticPods || Manifests.of(directory.path()).isPresent()) {
-                ManifestRules.check(options);
-            } else {
-                new Manifests(directory.path()).requireUnused();
-            }
-            Staging.cleanUp(directory.path());
-            UpOptions placed =
-                    options.withWorkers(workers.prepare(options.workers(), progress, stop));
-            if (from != null) {
-                directory.adopt(from.identity(), placed.nodes());
-            }
-            List<String> flags = StartFlags.of(placed, console == null ? null : console.choice());
-            Optional<String> difference =
-                    StartFlags.difference(Remembered.read(directory.path()), placed, flags);
-            directory.startsWith(flags);
-            RunningCluster cluster = place(directory, placed, staticPods, workers, inLab, progress);
-            // A challenge chooses its ports itself, which would look like changed flags.
-            if (!ChallengeFiles.isChallenge(directory.path())) {
-                difference.ifPresent(progress::notice);
-            }
-            if (difference.isPresent()
-                    || from != null
-                    || !new Swap(directory.path()).replaced().isEmpty()) {
-                cluster.expectSpareNodes();
-            }
-            if (from != null) {
-                try (from) {
-                    from.fill(directory.path()).ifPresent(progress::notice);
-                }
-                progress.notice(
-                        "copied the saved cluster; certificates and tokens that it has issued aren't valid here");
-            }
-            cluster.completeFiles();
-            cluster.start(programs, console, notReady, stop, from != null || !directory.isFresh());
+            RunningCluster cluster = prepare(directory, plan, workers, progress, stop);
+            cluster.start();
             return cluster;
         } catch (RuntimeException | Error e) {
             workers.discard(progress);
-            discard(directory, e);
+            if (!policy.isManaged()) {
+                discard(directory, e);
+            }
             directory.close();
             throw e;
         }
     }
 
     /** Fills a data directory with everything that the components need, without starting them. */
-    public static RunningCluster prepare(DataDirectory directory, UpOptions options) {
-        check(directory, options);
+    static RunningCluster prepare(
+            DataDirectory directory,
+            StartPlan plan,
+            DockerWorkers workers,
+            Progress progress,
+            CompletableFuture<Void> stop) {
+        Path dir = directory.path();
+        check(directory, plan);
+        Staging.cleanUp(dir);
+        UpOptions options =
+                plan.options()
+                        .withWorkers(workers.prepare(plan.options().workers(), progress, stop));
+        InitialData from = plan.from();
+        if (from != null) {
+            directory.adopt(from.identity(), options.nodes());
+        }
+        List<String> flags = StartFlags.of(options, plan.tools().extensions());
+        Optional<String> difference = StartFlags.difference(Remembered.read(dir), options, flags);
+        directory.startsWith(flags);
+        CommandLines lines = place(directory, options, plan);
+        Policy policy = plan.tools().policy();
+        Progress shown = policy.explains() ? progress : new QuietStart(dir, progress);
         RunningCluster cluster =
-                place(
-                        directory,
-                        options,
-                        false,
-                        new DockerWorkers(directory.path()),
-                        false,
-                        Progress.silent());
+                new RunningCluster(directory, lines, options, workers, plan, shown, stop);
+        difference.ifPresent(shown::notice);
+        if (difference.isPresent() || from != null || !new Swap(dir).replaced().isEmpty()) {
+            cluster.expectSpareNodes();
+        }
+        if (from != null) {
+            try (from) {
+                from.fill(dir).ifPresent(progress::notice);
+            }
+            progress.notice(
+                    "copied the saved cluster; certificates and tokens that it has issued aren't valid here");
+        }
         cluster.completeFiles();
         return cluster;
     }
 
-    private static void check(DataDirectory directory, UpOptions options) {
+    private static void check(DataDirectory directory, StartPlan plan) {
+        UpOptions options = plan.options();
         ComponentRules.check(options);
         WorkerRules.check(options, Remembered.read(directory.path()));
         directory.check(options);
+        if (plan.staticPods() || Manifests.of(directory.path()).isPresent()) {
+            ManifestRules.check(options);
+        } else {
+            new Manifests(directory.path()).requireUnused();
+        }
     }
 
-    private static RunningCluster place(
-            DataDirectory directory,
-            UpOptions options,
-            boolean staticPods,
-            DockerWorkers workers,
-            boolean inLab,
-            Progress progress) {
-        boolean challenge = ChallengeFiles.isChallenge(directory.path());
+    private static CommandLines place(DataDirectory directory, UpOptions options, StartPlan plan) {
         Ports ports = Ports.choose(options, directory.slots());
         directory.remember(options, ports, Platform.current().hostName());
-        if (staticPods || challenge) {
-            Manifests.enable(directory.path(), inLab);
+        if (plan.staticPods()
+                || plan.tools().extensions().stream().anyMatch(Extension::needsStaticPods)) {
+            Manifests.enable(directory.path(), plan.inLab());
         }
-        CommandLines lines =
-                new CommandLines(options, ports, directory.path(), directory.identity());
-        Progress shown =
-                challenge ? new RunningChallenge.QuietStart(directory.path(), progress) : progress;
-        return new RunningCluster(directory, lines, options, workers, inLab, shown);
+        return new CommandLines(options, ports, directory.path(), directory.identity());
     }
 
     private static void discard(DataDirectory directory, Throwable why) {
@@ -146,6 +115,22 @@ public final class ClusterSetup {
             directory.discard();
         } catch (UserException e) {
             why.addSuppressed(e);
+        }
+    }
+
+    /** Drops the notices of a start, because they would tell what is broken. */
+    private record QuietStart(Path dir, Progress shown) implements Progress {
+
+        @Override
+        public void up(String what, String detail) {
+            shown.up(what, detail);
+        }
+
+        @Override
+        public void notice(String sentence) {
+            if (Files.exists(DataDirectory.envFile(dir))) {
+                shown.notice(sentence);
+            }
         }
     }
 }

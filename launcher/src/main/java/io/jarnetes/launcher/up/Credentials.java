@@ -3,9 +3,9 @@ package io.jarnetes.launcher.up;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.advice.Cures;
-import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.directory.LabContainer;
+import io.jarnetes.launcher.directory.Policy;
 import io.jarnetes.launcher.keys.ClusterPki;
 import io.jarnetes.launcher.keys.EncryptionFiles;
 import io.jarnetes.launcher.network.BindAddress;
@@ -83,10 +83,10 @@ public final class Credentials {
      * @param existing whether the cluster has been started before
      * @param notice receives a line for each repair
      */
-    public void complete(boolean existing, Consumer<String> notice) {
+    public void complete(boolean existing, Policy policy, Consumer<String> notice) {
         List<Profile> profiles = cluster.profiles(hosts);
         if (existing) {
-            update(profiles, notice);
+            update(profiles, policy, notice);
         } else {
             pki.issue(pkiOptions, profiles);
             pki.encryption();
@@ -98,7 +98,7 @@ public final class Credentials {
         }
     }
 
-    private void update(List<Profile> profiles, Consumer<String> notice) {
+    private void update(List<Profile> profiles, Policy policy, Consumer<String> notice) {
         List<Runnable> steps =
                 List.of(
                         () -> new PkiRepair(pki, pkiOptions, notice).createMissing(profiles),
@@ -107,8 +107,8 @@ public final class Credentials {
                         this::addNames,
                         () -> writeRemoteKubeconfig(notice),
                         () -> cluster.writeWorkerFiles(notice));
-        if (ChallengeFiles.isChallenge(options.dataDir())) {
-            // A missing or expired file may be the student's task, so only follow the addresses.
+        if (!policy.expectsHealth()) {
+            // A missing or expired file may be intended, so only follow the addresses.
             steps =
                     List.of(
                             () -> pointKubeconfigs(profiles, _ -> {}),

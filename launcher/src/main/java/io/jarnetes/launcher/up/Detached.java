@@ -2,10 +2,9 @@ package io.jarnetes.launcher.up;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.output.Sentence;
-import io.jarnetes.inspect.backup.Backup;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.Logs;
-import io.jarnetes.launcher.install.JvmFlags;
+import io.jarnetes.launcher.directory.Policy;
 import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Platform;
@@ -41,21 +40,31 @@ public final class Detached {
     /** The beginning of the last line of that message. */
     static final String STAYS = "It keeps running, and becomes ready after the repair.";
 
+    /** The variables from which every JVM takes further options. */
+    public static final List<String> OPTION_VARIABLES =
+            List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
+
     private static final String PROPERTY = "jarnetes.detached";
     private static final String ERROR = "up: ";
     private static final long LOOK_NANOS = 20_000_000;
 
     private final Path dir;
+    private final Policy policy;
     private final Path log;
     private final Invocation invocation;
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
     private boolean failing;
     private boolean needsRepair;
 
-    public Detached(Path dir, Invocation invocation) {
+    public Detached(Path dir, Policy policy, Invocation invocation) {
         this.dir = dir;
+        this.policy = policy;
         this.log = new Logs(DataDirectory.logs(dir)).file("up");
         this.invocation = invocation;
+    }
+
+    public interface Pipe {
+        InputStream open() throws IOException;
     }
 
     /** Whether this is the second process. */
@@ -69,14 +78,14 @@ public final class Detached {
      *
      * @param pipe the source of {@code --from}, if only this process can read it
      */
-    public int start(@Nullable Path pipe) throws IOException {
+    public int start(@Nullable Pipe pipe) throws IOException {
         if (ProcessHandle.current().pid() == 1) {
             throw new UserException(
                     "--detach would end this container; give that flag to docker instead");
         }
         UpProcess.stopIfLeftBehind(dir, invocation.out()::println);
         // The log of a control plane that runs must stay, and a foreign folder must get none.
-        try (DataDirectory directory = DataDirectory.open(dir)) {
+        try (DataDirectory directory = DataDirectory.open(dir, policy)) {
             Files.createDirectories(directory.logs());
             Files.write(log, new byte[0]);
         }
@@ -91,9 +100,9 @@ public final class Detached {
         }
     }
 
-    private void feed(Path pipe, Process process) {
+    private void feed(Pipe pipe, Process process) {
         try (OutputStream out = process.getOutputStream();
-                InputStream in = Backup.stream(pipe)) {
+                InputStream in = pipe.open()) {
             in.transferTo(out);
         } catch (FileNotFoundException e) {
             invocation.err().println(ERROR + Sentence.of(e));
@@ -119,11 +128,11 @@ public final class Detached {
         command.add("up");
         command.addAll(invocation.args());
         if (piped) {
-            command.add("--from=" + Backup.STANDARD_INPUT);
+            command.add("--from=-");
         }
         ProcessBuilder builder = Platform.current().process(command);
         // The JVM has added these variables to its flags already.
-        JvmFlags.OPTION_VARIABLES.forEach(builder.environment()::remove);
+        OPTION_VARIABLES.forEach(builder.environment()::remove);
         builder.environment().put(CommandName.VARIABLE, CommandName.of(invocation.env()).text());
         return builder.redirectErrorStream(true).redirectOutput(Redirect.appendTo(log.toFile()));
     }

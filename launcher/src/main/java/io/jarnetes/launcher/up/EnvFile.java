@@ -1,16 +1,11 @@
 package io.jarnetes.launcher.up;
 
 import io.jarnetes.etcd.ctl.etcdctl.session.UpVariables;
-import io.jarnetes.launcher.challenge.files.ChallengeContainer;
-import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.directory.DataDirectory;
-import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.os.UserShell;
 import io.jarnetes.text.Shell;
 import java.nio.file.Path;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The export lines that kubectl and etcdctl need. */
 public final class EnvFile {
@@ -32,7 +27,7 @@ public final class EnvFile {
     public static String text(RunningCluster cluster) {
         if (!cluster.inLab()) {
             return exports(cluster, file -> Shell.quoted(file.toString()))
-                    + challengeLines(cluster.dataDir(), UserShell.SH);
+                    + cluster.policy().shellLines(UserShell.SH);
         }
         Path dir = cluster.dataDir();
         return FIND_FOLDER.formatted(Shell.quoted(dir.toString()))
@@ -54,32 +49,10 @@ public final class EnvFile {
             line(text, "ETCDCTL_KEY", word.apply(cluster.pki().key(client)));
         }
         line(text, UpVariables.DEFAULTS, Shell.quoted("true"));
-        if (ChallengeFiles.isChallenge(cluster.dataDir())) {
+        if (cluster.policy().isManaged()) {
             line(text, DataDirectory.VARIABLE, word.apply(cluster.dataDir()));
         }
         return text.toString();
-    }
-
-    /**
-     * Follows the exports of a challenge: puts its launchers on the PATH, and drops what would make
-     * etcdctl ask another cluster or log in. Empty for any other cluster.
-     */
-    public static String challengeLines(Path dir, UserShell shell) {
-        if (!ChallengeFiles.isChallenge(dir)) {
-            return "";
-        }
-        ShellSyntax syntax = new ShellSyntax(shell);
-        // The tools shell has launchers of its own, which must stay first.
-        String last =
-                ChallengeContainer.of(System.getenv()).isPresent()
-                        ? ChallengeContainer.CONNECT_LINE
-                        : syntax.prependToPath(
-                                DataDirectory.VARIABLE,
-                                dir.relativize(ChallengeFiles.programs(dir)));
-        return Stream.of("USER", "PASSWORD", "DISCOVERY_SRV")
-                        .map(name -> syntax.unset("ETCDCTL_" + name))
-                        .collect(Collectors.joining())
-                + last;
     }
 
     private static void line(StringBuilder text, String name, String word) {

@@ -3,6 +3,7 @@ package io.jarnetes.launcher.up;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.ComponentRules;
+import io.jarnetes.launcher.directory.Policy;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.manifests.Manifest;
@@ -35,7 +36,11 @@ public record PrintedCommands(List<String> commands, List<String> notes) {
      * this comes first.
      */
     public static PrintedCommands of(
-            UpOptions options, boolean inLab, Remembered remembered, CommandName command) {
+            UpOptions options,
+            Policy policy,
+            boolean inLab,
+            Remembered remembered,
+            CommandName command) {
         ComponentRules.check(options);
         WorkerRules.check(options, remembered);
         if (!options.workers().equals(remembered.workers())) {
@@ -63,7 +68,7 @@ public record PrintedCommands(List<String> commands, List<String> notes) {
         List<String> notes = new ArrayList<>();
         List<CommandLines.Line> all =
                 Manifests.of(options.dataDir())
-                        .map(manifests -> edited(manifests, lines, notes))
+                        .map(manifests -> edited(manifests, lines, policy, notes))
                         .orElseGet(lines::all);
         for (CommandLines.Line line : all) {
             printed.add(line(command, line.program(), line.args()));
@@ -89,7 +94,7 @@ public record PrintedCommands(List<String> commands, List<String> notes) {
 
     /** The command lines with the user's edits of the manifests applied. */
     private static List<CommandLines.Line> edited(
-            Manifests manifests, CommandLines lines, List<String> notes) {
+            Manifests manifests, CommandLines lines, Policy policy, List<String> notes) {
         ManifestWriter writer = new ManifestWriter(manifests);
         List<CommandLines.Line> edited = new ArrayList<>();
         for (CommandLines.Line line : lines.all()) {
@@ -103,7 +108,7 @@ public record PrintedCommands(List<String> commands, List<String> notes) {
                             writer.preview(line.component(), line.program(), line.args());
                     writer.describeOverrides(manifest, line.program(), line.args())
                             .ifPresent(text -> notes.add("# " + text));
-                    ManifestRules.refusal(manifests, manifest, line.program(), lines)
+                    ManifestRules.refusal(manifests, manifest, line.program(), lines, policy)
                             .ifPresentOrElse(
                                     why -> notes.add("# left out: " + why),
                                     () -> edited.add(line.with(manifests.args(manifest))));

@@ -8,8 +8,6 @@ import io.jarnetes.base.ServerTime;
 import io.jarnetes.controllermanager.KubeControllerManager;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.challenge.files.ChallengeFiles;
-import io.jarnetes.launcher.challenge.goals.Launch;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.Component;
 import io.jarnetes.launcher.cluster.EtcdMembers;
@@ -18,15 +16,15 @@ import io.jarnetes.launcher.members.MemberStarts;
 import io.jarnetes.launcher.staticpods.StaticPods;
 import io.jarnetes.launcher.workers.DockerWorkers;
 import io.jarnetes.node.ControlPlaneNode;
+import io.jarnetes.node.NodeProgram;
+import io.jarnetes.scheduler.KubeScheduler;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +34,7 @@ final class ProgramStarter {
     /** What the programs need from their cluster. */
     record Parts(
             UpOptions options,
+            StartPlan.Tools tools,
             Credentials credentials,
             EtcdMembers members,
             MemberStarts starts,
@@ -50,18 +49,12 @@ final class ProgramStarter {
     private final Overrides overrides = new Overrides();
     private final List<Program> running = new CopyOnWriteArrayList<>();
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
-    private Map<String, Supplier<Program>> usualPrograms = Map.of();
 
     ProgramStarter(Parts parts) {
         this.parts = parts;
-        if (ChallengeFiles.isChallenge(parts.options().dataDir())) {
+        if (!parts.tools().policy().allowsCalls()) {
             overrides.confine();
         }
-    }
-
-    /** Sets the programs that need nothing from the cluster, by name. */
-    void use(Map<String, Supplier<Program>> programs) {
-        usualPrograms = programs;
     }
 
     /** A live list of the programs that run, with the latest start last. */
@@ -85,9 +78,7 @@ final class ProgramStarter {
         if (line.program().equals("kube-apiserver")) {
             parts.credentials().keepEncryptionKeys(parts.progress()::notice);
         }
-        if (ChallengeFiles.isChallenge(parts.options().dataDir())) {
-            Launch.record(parts.options().dataDir(), line);
-        }
+        parts.tools().extensions().forEach(extension -> extension.launching(line));
         Program started = newProgram(line);
         running.add(started);
         Component component =
@@ -113,7 +104,7 @@ final class ProgramStarter {
     }
 
     private Program newProgram(CommandLines.Line line) {
-        if (new StoppedFile(parts.options().dataDir()).names().contains(line.component())) {
+        if (new StoppedFile(parts.tools().policy()).names().contains(line.component())) {
             if (line.program().equals("etcd")) {
                 parts.members().register(line.component());
             }
@@ -123,6 +114,8 @@ final class ProgramStarter {
             case "etcd" -> parts.starts().program(line.component());
             case "kube-apiserver" -> new KubeApiserver(parts.members().tap(), overrides);
             case "kube-controller-manager" -> new KubeControllerManager(parts.headStart());
+            case "kube-scheduler" -> new KubeScheduler();
+            case "node" -> new NodeProgram();
             case ControlPlaneNode.NAME ->
                     new ControlPlaneNode(
                             parts.credentials().pki().kubeconfig(ControlPlaneNode.NAME),
@@ -134,7 +127,7 @@ final class ProgramStarter {
                             .program(line.component())
                             .orElseGet(() ->
                                     Objects.requireNonNull(
-                                                    usualPrograms.get(line.program()),
+                                                    parts.tools().programs().get(line.program()),
                                                     line.program())
                                             .get());
         };

@@ -5,6 +5,9 @@ import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.os.UserShell;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 
@@ -91,6 +94,26 @@ public final class ReadyText {
                         inLab ? "" : console,
                         Detached.STAYS,
                         Detached.isThisProcess() ? command("stop", dir, syntax, name) : "Ctrl-C");
+    }
+
+    /**
+     * The line for the end of the start; empty without a console.
+     *
+     * @param terminal any other output may end up in a log, so it doesn't get the token
+     */
+    public static String consoleLine(Path dir, boolean terminal) {
+        Path file = DataDirectory.consoleAddress(dir);
+        String address;
+        try {
+            address = Files.readString(file).strip();
+        } catch (IOException e) {
+            return "";
+        }
+        String hint =
+                "http://127.0.0.1:%d; open the address with its token: %s"
+                        .formatted(
+                                URI.create(address).getPort(), ShellSyntax.current().print(file));
+        return "Console:     " + (terminal ? address : hint) + "\n";
     }
 
     private static String command(String verb, Path dir, ShellSyntax syntax, CommandName name) {

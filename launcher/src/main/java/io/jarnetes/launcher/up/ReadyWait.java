@@ -14,7 +14,6 @@ import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.network.Answer;
 import io.jarnetes.launcher.network.ApiProbe;
-import io.jarnetes.launcher.status.Diagnosis;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.text.pem.TlsException;
@@ -34,7 +33,8 @@ public record ReadyWait(
         CommandLines lines,
         UpOptions options,
         Credentials credentials,
-        Components components) {
+        Components components,
+        Diagnoser diagnoser) {
 
     private static final long POLL_NANOS = 10_000_000;
 
@@ -55,7 +55,7 @@ public record ReadyWait(
             CompletableFuture<Void> stop,
             Progress shown,
             Consumer<String> notReady) {
-        try (StallWatch watch = new StallWatch(directory.path(), components, shown)) {
+        try (StallWatch watch = new StallWatch(directory.path(), diagnoser, components, shown)) {
             String causes = "";
             Instant since = launched;
             while (!stop.isDone()) {
@@ -145,7 +145,7 @@ public record ReadyWait(
     private void reportFaultyKeys(ApiProbe api, Progress shown) {
         if (!directory.isFresh() && (credentials.awaitsRepair() || !readsSecrets(api))) {
             String status = new Cures(directory.path()).jarnetes("status");
-            for (Finding finding : Diagnosis.ofKeys(directory.path())) {
+            for (Finding finding : diagnoser.faultyKeys()) {
                 shown.notice("%s; `%s` prints the repair".formatted(finding.cause(), status));
             }
         }

@@ -3,9 +3,7 @@ package io.jarnetes.launcher.up;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.ServiceManager;
 import io.jarnetes.base.output.Terminal;
-import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.directory.RepairFile;
-import io.jarnetes.launcher.status.Diagnosis;
 import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.timeout.StopSignal;
@@ -26,6 +24,7 @@ public final class RepairWait implements AutoCloseable {
     private static final Duration HEALTHY_POLL = Duration.ofSeconds(1);
 
     private final Path dir;
+    private final Diagnoser diagnoser;
     private final boolean inLab;
     private final Invocation invocation;
     private final RepairFile file;
@@ -41,8 +40,9 @@ public final class RepairWait implements AutoCloseable {
     /** Whether {@code --detach} has reported this process as failed. */
     private boolean leftBehind;
 
-    public RepairWait(Path dir, boolean inLab, Invocation invocation) {
+    public RepairWait(Path dir, Diagnoser diagnoser, boolean inLab, Invocation invocation) {
         this.dir = dir;
+        this.diagnoser = diagnoser;
         this.inLab = inLab;
         this.invocation = invocation;
         this.file = new RepairFile(dir);
@@ -72,7 +72,7 @@ public final class RepairWait implements AutoCloseable {
     /** Ends the wait. Another one begins if etcd fails for good, as on a full disk. */
     public synchronized void ready(RunningCluster cluster) {
         end();
-        if (!ChallengeFiles.isChallenge(dir)) {
+        if (cluster.policy().expectsHealth()) {
             ready = cluster;
             startThread();
         }
@@ -130,7 +130,7 @@ public final class RepairWait implements AutoCloseable {
 
     private boolean causeIsGone() {
         try {
-            return ready == null && Diagnosis.of(dir).causes().isEmpty();
+            return ready == null && diagnoser.causes().isEmpty();
         } catch (RuntimeException e) {
             // Files that a diagnosis can't read still need a repair.
             return false;

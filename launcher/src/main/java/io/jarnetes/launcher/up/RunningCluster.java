@@ -4,14 +4,9 @@ import io.jarnetes.base.Failure;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.output.Sentence;
-import io.jarnetes.base.probe.Tap;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.challenge.files.ChallengeFiles;
-import io.jarnetes.launcher.challenge.running.RunningChallenge;
-import io.jarnetes.launcher.challenge.setup.Stage;
-import io.jarnetes.launcher.cli.UpConsole;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.Component;
 import io.jarnetes.launcher.cluster.Components;
@@ -21,6 +16,7 @@ import io.jarnetes.launcher.cluster.RestartPolicy;
 import io.jarnetes.launcher.cluster.Switches;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.LabContainer;
+import io.jarnetes.launcher.directory.Policy;
 import io.jarnetes.launcher.directory.StatusFile;
 import io.jarnetes.launcher.directory.Swap;
 import io.jarnetes.launcher.manifests.Manifests;
@@ -35,14 +31,12 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +50,8 @@ public final class RunningCluster implements AutoCloseable {
     private final DataDirectory directory;
     private final CommandLines lines;
     private final UpOptions options;
-    private final boolean inLab;
+    private final StartPlan plan;
+    private final CompletableFuture<Void> stop;
     private final Progress progress;
     private final Credentials credentials;
     private final AdministratorKey administratorKey;
@@ -68,14 +63,12 @@ public final class RunningCluster implements AutoCloseable {
     private final MemberStarts starts;
     private final @Nullable StaticPods staticPods;
     private final ProgramStarter starter;
-    private final TemporaryControls temporary;
 
     /** Ends shortly after the start. Until then, only the most urgent controllers run. */
     private final CompletableFuture<Void> headStart = new CompletableFuture<>();
 
     private final CompletableFuture<Void> wasReady = new CompletableFuture<>();
     private volatile Instant launched = Instant.EPOCH;
-    private @Nullable UpConsole console;
 
     /** False for an ordinary start, which saves the request that lists the Nodes. */
     private boolean mayHaveSpareNodes;
@@ -85,15 +78,17 @@ public final class RunningCluster implements AutoCloseable {
             CommandLines lines,
             UpOptions options,
             DockerWorkers workers,
-            boolean inLab,
-            Progress progress) {
+            StartPlan plan,
+            Progress progress,
+            CompletableFuture<Void> stop) {
         this.workers = workers;
         this.directory = directory;
         this.lines = lines;
         this.options = options;
-        this.inLab = inLab;
+        this.plan = plan;
+        this.stop = stop;
         this.progress = progress;
-        this.credentials = new Credentials(options, lines, inLab);
+        this.credentials = new Credentials(options, lines, plan.inLab());
         this.administratorKey = new AdministratorKey(credentials);
         this.components =
                 new Components(
@@ -101,22 +96,25 @@ public final class RunningCluster implements AutoCloseable {
         this.starts =
                 new MemberStarts(
                         directory.path(),
+                        policy(),
                         options,
                         lines,
                         components,
                         members,
                         progress::notice,
                         this::publishEndpoints);
-        this.switches = new Switches(components, lines, progress::notice);
+        this.switches = new Switches(components, lines, policy(), progress::notice);
         switches.admitWith(starts);
         Manifests manifests = Manifests.of(directory.path()).orElse(null);
         this.staticPods =
                 manifests == null
                         ? null
-                        : new StaticPods(manifests, lines, components, time, progress::notice);
+                        : new StaticPods(
+                                manifests, policy(), lines, components, time, progress::notice);
         ProgramStarter.Parts parts =
                 new ProgramStarter.Parts(
                         options,
+                        plan.tools(),
                         credentials,
                         members,
                         starts,
@@ -127,22 +125,14 @@ public final class RunningCluster implements AutoCloseable {
                         time,
                         progress);
         this.starter = new ProgramStarter(parts);
-        this.temporary = new TemporaryControls(directory.path(), parts, starter, lines, switches);
     }
 
     /**
      * Starts the components, and stops them again if that fails. See {@link ClusterSetup#start}.
      */
-    void start(
-            Map<String, Supplier<Program>> programs,
-            @Nullable UpConsole console,
-            @Nullable Consumer<String> notReady,
-            CompletableFuture<Void> stop,
-            boolean existing) {
-        this.console = console;
-        starter.use(programs);
+    void start() {
         try {
-            run(stop, notReady, existing);
+            run(plan.notReady(), plan.from() != null || !directory.isFresh());
         } catch (RuntimeException | Error e) {
             stopAll();
             throw e;
@@ -159,7 +149,7 @@ public final class RunningCluster implements AutoCloseable {
                 CompletableFuture.runAsync(
                         () -> starts.load(directory.isFresh()),
                         task -> Thread.ofPlatform().daemon().start(task));
-        credentials.complete(!directory.isFresh(), progress::notice);
+        credentials.complete(!directory.isFresh(), policy(), progress::notice);
         try {
             checked.join();
         } catch (CompletionException e) {
@@ -169,7 +159,24 @@ public final class RunningCluster implements AutoCloseable {
 
     /** See {@link LabContainer}. */
     public boolean inLab() {
-        return inLab;
+        return plan.inLab();
+    }
+
+    Policy policy() {
+        return plan.tools().policy();
+    }
+
+    public ClusterParts parts() {
+        Controls controls = new Controls(policy(), members, components, switches, this::restore);
+        return new ClusterParts(
+                options,
+                lines,
+                controls,
+                staticPods,
+                starter.running(),
+                starter.overrides(),
+                time,
+                progress);
     }
 
     private Component launch(CommandLines.Line line) {
@@ -177,25 +184,23 @@ public final class RunningCluster implements AutoCloseable {
     }
 
     private void publishEndpoints() {
-        if (console != null) {
-            console.useEndpoints(lines.etcdEndpoints());
-        }
+        plan.tools().extensions().forEach(each -> each.useEndpoints(lines.etcdEndpoints()));
         directory.updateEnv(EnvFile.text(this));
     }
 
-    private void restore(String staged, CompletableFuture<Void> stop) {
+    private void restore(String staged) {
         progress.notice("restarting on a restored snapshot");
         members.liftFaults();
         switches.restartAround(() -> {
             new Swap(directory.path()).run(staged);
             launched = Instant.now();
         });
-        // A challenge may have a second fault, which doesn't make the restore a failure.
+        // Other damage that is there on purpose doesn't make the restore a failure.
         CompletableFuture<Void> over = stop.copy();
         Consumer<String> onStall =
-                ChallengeFiles.isChallenge(dataDir())
-                        ? _ -> over.complete(null)
-                        : ReadyWait.failWith("the snapshot is restored, but ");
+                policy().expectsHealth()
+                        ? ReadyWait.failWith("the snapshot is restored, but ")
+                        : _ -> over.complete(null);
         if (!readyWait().await(launched, over, Progress.silent(), onStall)) {
             if (!stop.isDone()) {
                 return;
@@ -224,16 +229,15 @@ public final class RunningCluster implements AutoCloseable {
         }
     }
 
-    private void run(
-            CompletableFuture<Void> stop, @Nullable Consumer<String> notReady, boolean existing) {
+    private void run(@Nullable Consumer<String> notReady, boolean existing) {
         try {
             Files.createDirectories(directory.logs());
         } catch (IOException e) {
             throw new UserException("logs can't be written: " + Sentence.of(e), e);
         }
-        boolean isChallenge = ChallengeFiles.isChallenge(dataDir());
-        // Challenges need all controllers, and workers need several to join.
-        if (isChallenge || options.workers().enabled()) {
+        // Workers need several controllers to join, and a broken cluster may never end the head
+        // start.
+        if (!policy().expectsHealth() || options.workers().enabled()) {
             headStart.complete(null);
         }
         if (notReady != null) {
@@ -241,6 +245,8 @@ public final class RunningCluster implements AutoCloseable {
                     !existing
                             || (RestartPolicy.blamesFlags(
                                             options, name, error, credentials::areDamaged)
+                            || (!policy().isManaged()
+                                    && RestartPolicy.blamesFlags(options, name, error)
                                     && (staticPods == null || !staticPods.isEdited(name))));
         }
         if (!directory.isFresh()) {
@@ -255,41 +261,26 @@ public final class RunningCluster implements AutoCloseable {
         if (staticPods != null) {
             staticPods.watch();
         }
-        RunningChallenge challenge = isChallenge ? new RunningChallenge(dataDir()) : null;
-        openConsole(challenge, stop);
+        plan.tools().extensions().forEach(each -> each.started(this));
+        for (Extension extension : plan.tools().extensions()) {
+            if (extension.finishStart(this, stop)) {
+                return;
+            }
+        }
         Consumer<String> onStall = notReady != null && existing ? notReady : ReadyWait.failWith("");
-        if (challenge != null) {
-            open(challenge, stop);
-        } else if (readyWait().await(launched, stop, progress, onStall)) {
-            announceReady(stop, existing);
+        if (readyWait().await(launched, stop, progress, onStall)) {
+            announceReady(existing);
         }
     }
 
-    private void openConsole(@Nullable RunningChallenge challenge, CompletableFuture<Void> stop) {
-        if (console != null) {
-            if (challenge != null) {
-                console.show(challenge);
-            }
-            Controls controls =
-                    new Controls(members, components, switches, staged -> restore(staged, stop));
-            console.open(directory.path(), controls, progress);
-            synchronized (directory) {
-                directory.writeEnv(EnvFile.text(this));
-            }
+    /** Lets shells and commands connect before the cluster is ready. */
+    public void allowUnready() {
+        synchronized (directory) {
+            directory.writeEnv(EnvFile.text(this));
         }
     }
 
-    private void open(RunningChallenge challenge, CompletableFuture<Void> stop) {
-        StaticPods pods = Objects.requireNonNull(staticPods);
-        List<Program> running = starter.running();
-        var stage = new Stage(dataDir(), lines, components, switches, members, pods, running, stop);
-        if (challenge.open(stage, readyWait(), launched, progress)) {
-            markReady();
-            progress.notice(challenge.introduction());
-        }
-    }
-
-    private void announceReady(CompletableFuture<Void> stop, boolean existing) {
+    private void announceReady(boolean existing) {
         components.ready();
         // A temporary control plane makes the key only when its kubeconfig is asked for, so
         // that it doesn't take CPU time from the first test.
@@ -317,7 +308,7 @@ public final class RunningCluster implements AutoCloseable {
         markReady();
     }
 
-    private void markReady() {
+    public void markReady() {
         // The lock keeps a concurrent membership change from being overwritten.
         synchronized (directory) {
             directory.ready(EnvFile.text(this));
@@ -325,8 +316,14 @@ public final class RunningCluster implements AutoCloseable {
         wasReady.complete(null);
     }
 
-    private ReadyWait readyWait() {
-        return new ReadyWait(directory, lines, options, credentials, components);
+    /** When the components were last started all together. */
+    public Instant launched() {
+        return launched;
+    }
+
+    public ReadyWait readyWait() {
+        return new ReadyWait(
+                directory, lines, options, credentials, components, plan.tools().diagnoser());
     }
 
     public CompletableFuture<String> failed() {
@@ -358,10 +355,6 @@ public final class RunningCluster implements AutoCloseable {
         switches.start(name);
     }
 
-    public Tap tap() {
-        return members.tap();
-    }
-
     public String apiServer() {
         return lines.apiserverUrl();
     }
@@ -387,10 +380,6 @@ public final class RunningCluster implements AutoCloseable {
         return options.insecureEtcd();
     }
 
-    public TemporaryControls temporary() {
-        return temporary;
-    }
-
     @Override
     public void close() {
         stopAll();
@@ -404,12 +393,10 @@ public final class RunningCluster implements AutoCloseable {
         }
         starts.close();
         directory.removeEnv();
-        if (console != null) {
-            console.close(progress);
-        }
+        plan.tools().extensions().forEach(each -> each.close(progress));
         // The other components give up their leases as they stop, for which they need etcd.
         members.liftFaults();
-        temporary.close();
+
         administratorKey.close();
         components.close();
         members.close();

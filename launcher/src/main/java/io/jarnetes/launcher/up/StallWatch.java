@@ -6,7 +6,6 @@ import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.advice.Finding;
 import io.jarnetes.launcher.cluster.Components;
 import io.jarnetes.launcher.directory.DataDirectory;
-import io.jarnetes.launcher.status.Diagnosis;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
 import io.jarnetes.launcher.timeout.StopSignal;
 import java.lang.management.ManagementFactory;
@@ -38,6 +37,7 @@ public final class StallWatch implements Progress, AutoCloseable {
     public static final int CLASSES_OF_PROGRESS = 200;
 
     private final Path dir;
+    private final Diagnoser diagnoser;
     private final Components components;
     private final Progress shown;
     private final Set<String> passed = ConcurrentHashMap.newKeySet();
@@ -51,8 +51,9 @@ public final class StallWatch implements Progress, AutoCloseable {
     private volatile String causes = "";
     private CompletableFuture<String> change = new CompletableFuture<>();
 
-    StallWatch(Path dir, Components components, Progress shown) {
+    StallWatch(Path dir, Diagnoser diagnoser, Components components, Progress shown) {
         this.dir = dir;
+        this.diagnoser = diagnoser;
         this.components = components;
         this.shown = shown;
         Thread.ofPlatform().name("stall-watch").daemon().start(this::watch);
@@ -140,7 +141,7 @@ public final class StallWatch implements Progress, AutoCloseable {
 
     private List<Finding> diagnose() {
         try {
-            return Diagnosis.of(dir).causes();
+            return diagnoser.causes();
         } catch (RuntimeException e) {
             cannotCheck(Sentence.of(e));
             return List.of();

@@ -3,14 +3,12 @@ package io.jarnetes.launcher.up;
 import io.jarnetes.launcher.ComponentOptions;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.WorkerOptions;
-import io.jarnetes.launcher.cli.UpConsole;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.text.SecretFlags;
 import io.jarnetes.launcher.text.ShellSyntax;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Says how a start differs from the last one. Most flags hold for one start only, so a user who
@@ -23,10 +21,8 @@ final class StartFlags {
     /**
      * The flags that a restart can change, with their defaults. {@code --san} isn't one of them,
      * because certificates keep their names.
-     *
-     * @param console null if the start has no console
      */
-    static List<String> of(UpOptions options, UpConsole.@Nullable Choice console) {
+    static List<String> of(UpOptions options, List<Extension> extensions) {
         List<String> flags = withoutPorts(options);
         flags.add(
                 options.apiserverPort() == 0
@@ -43,12 +39,8 @@ final class StartFlags {
                     "--etcd-client-ports="
                             + String.join(",", ports.stream().map(String::valueOf).toList()));
         }
-        if (console != null && console.mode() != UpConsole.Mode.ON) {
-            flags.add(
-                    console.mode() == UpConsole.Mode.OFF ? "--console=off" : "--console=read-only");
-        }
-        if (console != null && console.insists()) {
-            flags.add("--console-port=" + console.port());
+        for (Extension extension : extensions) {
+            flags.addAll(extension.flags());
         }
         return flags;
     }

@@ -1,7 +1,7 @@
 package io.jarnetes.launcher.up;
 
-import io.jarnetes.launcher.challenge.files.ChallengeContainer;
 import io.jarnetes.launcher.directory.DirectoryLock;
+import io.jarnetes.launcher.directory.Policy;
 import io.jarnetes.launcher.directory.ProcessId;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.directory.RepairFile;
@@ -29,8 +29,8 @@ public final class UpProcess {
     private UpProcess() {}
 
     /** Stops it as Ctrl-C does. */
-    public static void stop(Path dir) {
-        end(dir, process -> Platform.current().requestStop(process, dir));
+    public static void stop(Path dir, Policy policy) {
+        end(dir, policy, process -> Platform.current().requestStop(process, dir));
     }
 
     /**
@@ -40,17 +40,17 @@ public final class UpProcess {
     static void stopIfLeftBehind(Path dir, Consumer<String> notices) {
         if (new RepairFile(dir).namesDetachedHolder() && DirectoryLock.isHeld(dir)) {
             notices.accept("stopping the control plane that was left running for a repair");
-            stop(dir);
+            stop(dir, Policy.USUAL);
         }
     }
 
     /** For a cluster whose data is no longer needed. */
-    public static void kill(Path dir) {
-        end(dir, ProcessHandle::destroyForcibly);
+    public static void kill(Path dir, Policy policy) {
+        end(dir, policy, ProcessHandle::destroyForcibly);
     }
 
-    private static void end(Path dir, Predicate<ProcessHandle> request) {
-        Optional<ProcessHandle> process = process(dir);
+    private static void end(Path dir, Policy policy, Predicate<ProcessHandle> request) {
+        Optional<ProcessHandle> process = process(dir, policy);
         if (process.isPresent()) {
             long pid = process.get().pid();
             if (!request.test(process.get())) {
@@ -71,7 +71,7 @@ public final class UpProcess {
     }
 
     /** The process that holds the directory; empty if it has ended meanwhile. */
-    private static Optional<ProcessHandle> process(Path dir) {
+    private static Optional<ProcessHandle> process(Path dir, Policy policy) {
         ProgressTimeout timeout = new ProgressTimeout(START_LIMIT);
         while (DirectoryLock.isHeld(dir)) {
             ProcessId id = Remembered.read(dir).process();
@@ -84,11 +84,7 @@ public final class UpProcess {
                 throw new UserException(
                         id.elsewhere()
                                 ? "the control plane on %s runs in a container: %s"
-                                        .formatted(
-                                                dir,
-                                                ChallengeContainer.mayRun(dir)
-                                                        ? "use `jarnetes challenge stop`"
-                                                        : "stop the container")
+                                        .formatted(dir, policy.container().howToStop())
                                 : "the process that runs the control plane on %s isn't known: stop it with Ctrl-C where it was started"
                                         .formatted(dir));
             }

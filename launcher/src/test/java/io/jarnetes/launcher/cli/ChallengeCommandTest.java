@@ -10,6 +10,7 @@ import io.jarnetes.launcher.challenge.Attempt;
 import io.jarnetes.launcher.challenge.Example;
 import io.jarnetes.launcher.challenge.Summary;
 import io.jarnetes.launcher.challenge.files.ChallengeFiles;
+import io.jarnetes.launcher.challenge.files.ChallengePolicy;
 import io.jarnetes.launcher.challenge.format.Folder;
 import io.jarnetes.launcher.challenge.running.ChallengeOptions;
 import io.jarnetes.launcher.directory.DataDirectory;
@@ -143,15 +144,16 @@ class ChallengeCommandTest {
         env.remove("JARNETES_CHALLENGES_DIR");
         env.put(DataDirectory.VARIABLE, first.toString());
         assertThat(run("hint").output()).startsWith("second:");
-        try (DataDirectory _ = DataDirectory.open(first.resolveSibling("second"))) {
+        try (DataDirectory _ =
+                DataDirectory.open(first.resolveSibling("second"), new ChallengePolicy(first))) {
             assertThat(run("solution").output()).startsWith("second:");
             assertAsksForAName("reset");
-            try (DataDirectory _ = DataDirectory.open(first)) {
+            try (DataDirectory _ = DataDirectory.open(first, new ChallengePolicy(first))) {
                 assertAsksForAName("solution");
                 assertAsksForAName("reset");
             }
         }
-        try (DataDirectory _ = DataDirectory.open(first)) {
+        try (DataDirectory _ = DataDirectory.open(first, new ChallengePolicy(first))) {
             assertThat(run("hint").output()).startsWith("first:");
             assertThat(run("stop", "second").output())
                     .startsWith("second isn't running")

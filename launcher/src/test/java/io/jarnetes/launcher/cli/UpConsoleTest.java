@@ -11,7 +11,9 @@ import io.jarnetes.launcher.cluster.Components;
 import io.jarnetes.launcher.cluster.Controls;
 import io.jarnetes.launcher.cluster.EtcdMembers;
 import io.jarnetes.launcher.cluster.Switches;
+import io.jarnetes.launcher.directory.Policy;
 import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.up.ReadyText;
 import io.jarnetes.net.client.UrlClient;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -50,8 +52,15 @@ class UpConsoleTest {
                         _ -> {},
                         _ -> {});
         Switches switches =
-                new Switches(none, CommandLines.ofLastStart(dir, Remembered.read(dir)), _ -> {});
-        console.open(dir, new Controls(members, none, switches, _ -> {}), Progress.silent());
+                new Switches(
+                        none,
+                        CommandLines.ofLastStart(dir, Remembered.read(dir)),
+                        Policy.USUAL,
+                        _ -> {});
+        console.open(
+                dir,
+                new Controls(Policy.USUAL, members, none, switches, _ -> {}),
+                Progress.silent());
         return console;
     }
 
@@ -82,8 +91,8 @@ class UpConsoleTest {
         open(Mode.ON, 0, false);
         String token = read("console.token");
         assertThat(token).isNotEqualTo(old);
-        assertThat(UpConsole.line(dir, true)).contains("/?token=" + token);
-        assertThat(UpConsole.line(dir, false)).contains("console.url").doesNotContain(token);
+        assertThat(ReadyText.consoleLine(dir, true)).contains("/?token=" + token);
+        assertThat(ReadyText.consoleLine(dir, false)).contains("console.url").doesNotContain(token);
         assertThat(members.tap().isOn()).isFalse();
     }
 
@@ -105,7 +114,7 @@ class UpConsoleTest {
         }
         close();
         open(Mode.OFF, 0, false);
-        assertThat(UpConsole.line(dir, true)).isEmpty();
+        assertThat(ReadyText.consoleLine(dir, true)).isEmpty();
         assertThat(dir.toFile().list()).containsExactlyInAnyOrder("logs", "jarnetes.control");
     }
 }

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.jarnetes.base.probe.MemberAction;
 import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.directory.Fault;
+import io.jarnetes.launcher.challenge.files.ChallengePolicy;
 import io.jarnetes.launcher.directory.FaultFile;
+import io.jarnetes.launcher.directory.Policy;
 import io.jarnetes.launcher.directory.Remembered;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,10 +39,13 @@ class MemberFaultsTest {
         members.register("etcd-1");
         Controls controls =
                 new Controls(
+                        ChallengePolicy.orUsual(dir),
                         members,
                         components,
                         new Switches(components, lines, _ -> {}),
                         _ -> duringRestore.add(FaultFile.faults(dir)));
+                        new Switches(components, lines, Policy.USUAL, _ -> {}),
+                        _ -> duringRestore.add(FaultFile.read(dir)));
         return new MemberFaults(controls, dir, "jarnetes");
     }
 

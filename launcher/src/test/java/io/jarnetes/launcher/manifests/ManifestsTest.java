@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.launcher.challenge.files.ChallengeFiles;
-import io.jarnetes.launcher.directory.Spoilers;
+import io.jarnetes.launcher.challenge.files.ChallengePolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,11 +79,11 @@ class ManifestsTest {
         edit("--v=0", "--cert-file=/wrong.crt");
         Files.copy(manifests().file(ETCD), manifests().folder().resolve("etcd.bak"));
         Path dir = manifests().dir();
-        assertThat(Spoilers.removeFrom(dir, warnings()))
+        assertThat(ChallengePolicy.orUsual(dir).shown(warnings()))
                 .anyMatch(text -> text.contains("--cert-file"));
         Files.createDirectories(ChallengeFiles.folder(dir));
         Files.createFile(ChallengeFiles.definition(dir));
-        assertThat(Spoilers.removeFrom(dir, warnings()))
+        assertThat(ChallengePolicy.orUsual(dir).shown(warnings()))
                 .singleElement()
                 .asString()
                 .contains("etcd.bak");

@@ -12,6 +12,7 @@ import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.directory.MemberFile;
 import io.jarnetes.launcher.directory.MemberList;
 import io.jarnetes.launcher.directory.MemberSlot;
+import io.jarnetes.launcher.directory.Policy;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.text.ShellSyntax;
@@ -52,7 +53,7 @@ class MembershipTest {
             directory.remember(options, ports, "host");
         }
         lines = new CommandLines(options, ports, dir, "id");
-        membership = new Membership(dir, options, lines, notices::add, () -> {});
+        membership = new Membership(dir, Policy.USUAL, options, lines, notices::add, () -> {});
         for (CommandLines.Member each : lines.members()) {
             long id = members.size() + 1L;
             members.put(id, started(id, each.name(), each.peerUrl()));

@@ -13,6 +13,7 @@ import io.jarnetes.inspect.TemporaryFolder;
 import io.jarnetes.launcher.Commands;
 import io.jarnetes.launcher.cluster.CommandLines.Member;
 import io.jarnetes.launcher.directory.MemberData;
+import io.jarnetes.launcher.directory.Policy;
 import io.jarnetes.launcher.members.OneCluster;
 import io.jarnetes.os.Folders;
 import java.io.OutputStream;
@@ -47,6 +48,7 @@ class OneClusterTest {
     private OneCluster cluster(List<String> urls) {
         return new OneCluster(
                 dir,
+                Policy.USUAL,
                 () ->
                         IntStream.range(0, urls.size())
                                 .mapToObj(i -> member("etcd-" + (i + 1), urls.get(i)))
@@ -157,7 +159,8 @@ class OneClusterTest {
             Invocation invocation =
                     new Invocation(
                             List.of(), Map.of(), warnings, warnings, new CompletableFuture<>());
-            assertThat(Survivors.newest(dir, members, temporary, invocation)).hasFileName("etcd-1");
+            assertThat(Survivors.newest(dir, Policy.USUAL, members, temporary, invocation))
+                    .hasFileName("etcd-1");
         }
     }
 

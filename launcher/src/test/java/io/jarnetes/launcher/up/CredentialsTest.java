@@ -55,7 +55,7 @@ class CredentialsTest {
                         false,
                         List.of(sans));
         try (DataDirectory directory = DataDirectory.open(dir)) {
-            return ClusterSetup.prepare(directory, options).pki();
+            return Prepared.cluster(directory, options).pki();
         }
     }
 

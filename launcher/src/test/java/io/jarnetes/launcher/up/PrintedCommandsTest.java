@@ -166,7 +166,7 @@ class PrintedCommandsTest {
                                                 "etcd",
                                                 List.of("max-txn-ops=7", "log-level=warn"))));
         try (DataDirectory directory = DataDirectory.open(options.dataDir())) {
-            RunningCluster running = ClusterSetup.prepare(directory, options);
+            RunningCluster running = Prepared.cluster(directory, options);
             List<String> lines = printed(options.dataDir());
             assertThat(lines).hasSize(5);
             assertThat(lines.get(0))

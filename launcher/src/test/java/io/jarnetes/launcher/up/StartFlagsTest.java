@@ -22,7 +22,7 @@ class StartFlagsTest {
     private static final UpOptions USUAL = UpOptions.usual(Path.of("data"));
 
     private static String after(UpOptions last, UpOptions now) {
-        return StartFlags.difference(StartFlags.of(last, null), StartFlags.of(now, null))
+        return StartFlags.difference(StartFlags.of(last, List.of()), StartFlags.of(now, List.of()))
                 .orElse("");
     }
 
@@ -40,7 +40,16 @@ class StartFlagsTest {
         assertThat(after(UpOptions.ephemeral(Path.of("data")), USUAL))
                 .contains("--ephemeral-ports", "--apiserver-port=6443");
         assertThat(after(USUAL, USUAL.withCheckedPods())).contains("--check-pods=true");
-        assertThat(StartFlags.of(USUAL, new UpConsole.Choice(UpConsole.Mode.READ_ONLY, 1, true)))
+        assertThat(
+                        StartFlags.of(
+                                USUAL,
+                                List.of(
+                                        new UpConsole(
+                                                new UpConsole.Choice(
+                                                        UpConsole.Mode.READ_ONLY, 1, true),
+                                                false,
+                                                Map.of(),
+                                                _ -> List.of()))))
                 .contains("--console=read-only", "--console-port=1");
     }
 
@@ -53,7 +62,7 @@ class StartFlagsTest {
     @Test
     void theDirectoryOfAnOlderReleaseIsComparedWithoutItsPorts(@TempDir Path dir)
             throws IOException {
-        List<String> flags = StartFlags.of(USUAL, null);
+        List<String> flags = StartFlags.of(USUAL, List.of());
         assertThat(StartFlags.difference(Remembered.read(dir), USUAL, flags)).isEmpty();
         Files.writeString(dir.resolve("jarnetes.properties"), "v=4\napiserver-port=40000\n");
         assertThat(StartFlags.difference(Remembered.read(dir), USUAL, flags).orElse(""))

@@ -86,11 +86,6 @@ public final class ChallengeFiles {
         }
     }
 
-    public static String notRunning(Path dataDir) {
-        return "the challenge on %s isn't running; continue it with `jarnetes challenge start --data-dir %s`"
-                .formatted(dataDir, ShellSyntax.current().quoted(dataDir));
-    }
-
     /**
      * Opens the file by which starts and resets take turns.
      *

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The answer to {@link ControlPort#CHECK}: a line for each goal, with tabs between its fields.
+ * The answer to {@link RunningChallenge#CHECK}: a line for each goal, with tabs between its fields.
  * Loading a JSON parser would take the client longer than the check.
  */
 public final class GoalLines {

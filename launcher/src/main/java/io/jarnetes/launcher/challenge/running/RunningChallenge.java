@@ -9,35 +9,53 @@ import io.jarnetes.launcher.challenge.Challenge;
 import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.challenge.format.Folder;
 import io.jarnetes.launcher.challenge.format.Text;
+import io.jarnetes.launcher.challenge.goals.Launch;
 import io.jarnetes.launcher.challenge.setup.Stage;
 import io.jarnetes.launcher.cluster.Activities;
+import io.jarnetes.launcher.cluster.CommandLines;
+import io.jarnetes.launcher.cluster.Controls;
 import io.jarnetes.launcher.directory.DataDirectory;
-import io.jarnetes.launcher.install.ShellPrograms;
 import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.up.ClusterParts;
+import io.jarnetes.launcher.up.Extension;
 import io.jarnetes.launcher.up.FirstWrites;
 import io.jarnetes.launcher.up.ReadyText;
 import io.jarnetes.launcher.up.ReadyWait;
+import io.jarnetes.launcher.up.RunningCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** A challenge inside {@code up}: its set-up, and its checks for the console and for commands. */
-public final class RunningChallenge implements ChallengeProbe {
+public final class RunningChallenge implements ChallengeProbe, Extension {
+
+    public static final String CHECK = "check";
+    public static final String AWAIT_REST = "await-rest";
 
     private static final Duration WORK_LIMIT = Duration.ofSeconds(20);
 
     private final Path dir;
     private final Challenge challenge;
     private final Attempt attempt;
+    private final Launchers launchers;
     private volatile Runnable restWait = () -> {};
 
-    public RunningChallenge(Path dir) {
+    /** Writes the scripts by which a student's shell starts our programs. */
+    public interface Launchers {
+        void write(Path folder, List<String> programs) throws IOException;
+    }
+
+    public RunningChallenge(Path dir, Launchers launchers) {
+        this.launchers = launchers;
         this.dir = dir;
         this.challenge = Challenge.stored(dir);
         this.attempt =
@@ -48,32 +66,59 @@ public final class RunningChallenge implements ChallengeProbe {
                                                 .formatted(ShellSyntax.current().quoted(dir))));
     }
 
-    /** Drops the notices of a start, because they would tell what the set-up has broken. */
-    public record QuietStart(Path dir, Progress shown) implements Progress {
+    /** The commands that the challenge adds to the control port. */
+    public Map<String, Supplier<String>> commands() {
+        return Map.of(
+                CHECK,
+                () -> GoalLines.write(goals()),
+                AWAIT_REST,
+                () -> {
+                    awaitRest();
+                    return "";
+                });
+    }
 
-        @Override
-        public void up(String what, String detail) {
-            shown.up(what, detail);
-        }
+    @Override
+    public boolean needsStaticPods() {
+        return true;
+    }
 
-        @Override
-        public void notice(String sentence) {
-            if (Files.exists(DataDirectory.envFile(dir))) {
-                shown.notice(sentence);
-            }
+    @Override
+    public void launching(CommandLines.Line line) {
+        Launch.record(dir, line);
+    }
+
+    @Override
+    public boolean finishStart(RunningCluster cluster, CompletableFuture<Void> stop) {
+        ClusterParts parts = cluster.parts();
+        Controls controls = parts.controls();
+        Stage stage =
+                new Stage(
+                        dir,
+                        parts.lines(),
+                        controls.components(),
+                        controls.switches(),
+                        controls.members(),
+                        Objects.requireNonNull(parts.staticPods()),
+                        parts.running(),
+                        stop);
+        if (open(stage, cluster.readyWait(), cluster.launched(), parts.progress())) {
+            cluster.markReady();
+            parts.progress().notice(introduction());
         }
+        return true;
     }
 
     /**
      * Breaks a new cluster once it is healthy, or lets an old one come as far as it can. Returns
      * false if it is stopped first.
      */
-    public boolean open(Stage stage, ReadyWait ready, Instant launched, Progress shown) {
+    private boolean open(Stage stage, ReadyWait ready, Instant launched, Progress shown) {
         CompletableFuture<Void> stop = stage.stop();
         restWait = () -> awaitRest(stage, ready, launched);
         try {
             // The jar or Java may have moved since the last start.
-            ShellPrograms.write(ChallengeFiles.programs(dir), ChallengeFiles.PROGRAMS);
+            launchers.write(ChallengeFiles.programs(dir), ChallengeFiles.PROGRAMS);
         } catch (IOException e) {
             throw new UserException("the shell's launchers can't be written: " + Sentence.of(e), e);
         }
@@ -109,7 +154,7 @@ public final class RunningChallenge implements ChallengeProbe {
         }
     }
 
-    public String introduction() {
+    private String introduction() {
         return "this is the challenge %s, which is broken on purpose; `%s` shows the task"
                 .formatted(challenge.name(), command("start"));
     }

@@ -10,7 +10,10 @@ import io.jarnetes.launcher.challenge.Challenge;
 import io.jarnetes.launcher.challenge.Summary;
 import io.jarnetes.launcher.challenge.files.ChallengeContainer;
 import io.jarnetes.launcher.challenge.files.ChallengeFiles;
+import io.jarnetes.launcher.challenge.files.ChallengePolicy;
 import io.jarnetes.launcher.challenge.format.Folder;
+import io.jarnetes.launcher.challenge.running.GoalLines;
+import io.jarnetes.launcher.challenge.running.RunningChallenge;
 import io.jarnetes.launcher.cluster.ControlClient;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
@@ -162,7 +165,7 @@ public final class Session {
                                 OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8),
                         new PrintStream(errors, true, StandardCharsets.UTF_8),
                         invocation.stop());
-        if (new Detached(dir, silent).start(null) == 0) {
+        if (new Detached(dir, ChallengePolicy.orUsual(dir), silent).start(null) == 0) {
             return Optional.empty();
         }
         return Optional.of(
@@ -175,16 +178,21 @@ public final class Session {
 
     /** Stops the cluster in order, if it runs. */
     public void stop() {
-        UpProcess.stop(dir);
+        UpProcess.stop(dir, ChallengePolicy.orUsual(dir));
     }
 
     /** Ends the cluster at once, if it runs. */
     public void kill() {
-        UpProcess.kill(dir);
+        UpProcess.kill(dir, ChallengePolicy.orUsual(dir));
+    }
+
+    private String ask(String command) {
+        return ControlClient.of(dir, ChallengePolicy.orUsual(dir), invocation, "challenge")
+                .ask(command);
     }
 
     void awaitRest() {
-        ControlClient.of(dir, invocation, "challenge").awaitRest();
+        ask(RunningChallenge.AWAIT_REST);
     }
 
     /**
@@ -193,7 +201,7 @@ public final class Session {
      * @throws UserException if it can't be asked
      */
     public List<Verdict> check(Language language) {
-        List<ChallengeProbe.Goal> goals = ControlClient.of(dir, invocation, "challenge").goals();
+        List<ChallengeProbe.Goal> goals = GoalLines.read(ask(RunningChallenge.CHECK));
         if (goals.isEmpty()) {
             throw new UserException(
                     "the challenge on " + dir + " is just starting or stopping; try again");

@@ -10,7 +10,6 @@ import io.jarnetes.launcher.challenge.Challenge;
 import io.jarnetes.launcher.challenge.files.ChallengeContainer;
 import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.challenge.format.Text;
-import io.jarnetes.launcher.cli.UpConsole;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.ShellSyntax;
@@ -135,7 +134,7 @@ public record Student(Attempts attempts, Screen screen, Invocation invocation) {
                 "之後可用 `%s` 檢查目標，用 `%s` 取得提示。",
                 screen.command("check", List.of()),
                 screen.command("hint", List.of()));
-        UpConsole.line(attempt.dir(), Terminal.isInteractive(invocation))
+        ReadyText.consoleLine(attempt.dir(), Terminal.isInteractive(invocation))
                 .lines()
                 .forEach(screen::line);
     }

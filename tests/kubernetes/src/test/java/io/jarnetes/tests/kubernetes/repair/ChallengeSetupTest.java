@@ -2,6 +2,7 @@ package io.jarnetes.tests.kubernetes.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.launcher.directory.Policy;
 import io.jarnetes.launcher.up.UpProcess;
 import io.jarnetes.tests.support.Jar;
 import io.jarnetes.tests.support.Tools;
@@ -85,7 +86,7 @@ class ChallengeSetupTest {
 
     @AfterEach
     void kill() {
-        UpProcess.kill(home.resolve("data"));
+        UpProcess.kill(home.resolve("data"), Policy.USUAL);
     }
 
     private void objects() throws IOException {
