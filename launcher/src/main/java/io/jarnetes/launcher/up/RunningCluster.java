@@ -1,7 +1,6 @@
 package io.jarnetes.launcher.up;
 
 import io.jarnetes.base.Failure;
-import io.jarnetes.base.Program;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.ComponentStatus;
@@ -243,10 +242,9 @@ public final class RunningCluster implements AutoCloseable {
         if (notReady != null) {
             components.surviveFailures((name, error) ->
                     !existing
-                            || (RestartPolicy.blamesFlags(
-                                            options, name, error, credentials::areDamaged)
                             || (!policy().isManaged()
-                                    && RestartPolicy.blamesFlags(options, name, error)
+                                    && RestartPolicy.blamesFlags(
+                                            options, name, error, credentials::areDamaged)
                                     && (staticPods == null || !staticPods.isEdited(name))));
         }
         if (!directory.isFresh()) {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.base.probe.MemberAction;
 import io.jarnetes.launcher.challenge.files.ChallengeFiles;
-import io.jarnetes.launcher.directory.Fault;
 import io.jarnetes.launcher.challenge.files.ChallengePolicy;
+import io.jarnetes.launcher.directory.Fault;
 import io.jarnetes.launcher.directory.FaultFile;
 import io.jarnetes.launcher.directory.Policy;
 import io.jarnetes.launcher.directory.Remembered;
@@ -42,10 +42,8 @@ class MemberFaultsTest {
                         ChallengePolicy.orUsual(dir),
                         members,
                         components,
-                        new Switches(components, lines, _ -> {}),
-                        _ -> duringRestore.add(FaultFile.faults(dir)));
                         new Switches(components, lines, Policy.USUAL, _ -> {}),
-                        _ -> duringRestore.add(FaultFile.read(dir)));
+                        _ -> duringRestore.add(FaultFile.faults(dir)));
         return new MemberFaults(controls, dir, "jarnetes");
     }
 
