@@ -10,6 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Tests values in {@code /registry} that aren't objects: people write there by hand in labs. */
 @Timeout(60)
@@ -25,6 +26,26 @@ class BrokenValueTest {
 
     private void spoil(String key) {
         etcd.put("/registry/" + key, "hello".getBytes(StandardCharsets.UTF_8), 0);
+    }
+
+    @Test
+    void aKeysNameDoesntChangeWhatIsWrongWithItsValue() throws Exception {
+        String key = "secrets/default/unable to transform key \"a\": b";
+        spoil(key);
+        try (ServedApi api = new ServedApi(dir, etcd);
+                ServedClient client = new ServedClient(api.url())) {
+            Eventually.until(
+                    "ready", () -> client.call("GET", "/readyz", ADMIN, "").status() == 200);
+            JsonNode report = client.call("GET", "/debug/damage", ADMIN, "").json();
+            JsonNode value = report.at("/values/0");
+            assertThat(report.path("secretsRead").asBoolean()).isTrue();
+            assertThat(value.path("key").asString()).isEqualTo("/registry/" + key);
+            assertThat(value.path("problem").asString()).isEqualTo("undecodable");
+            assertThat(report.at("/unreadable/0").asString())
+                    .isEqualTo(
+                            "unable to decode key \"/registry/%s\": %s",
+                            key, value.path("detail").asString());
+        }
     }
 
     @Test

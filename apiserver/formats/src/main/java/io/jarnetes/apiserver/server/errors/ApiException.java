@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.errors;
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.text.GoQuote;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An error that becomes one {@code metav1.Status}. The factories use upstream's codes, reasons and
@@ -20,7 +21,11 @@ public final class ApiException extends RuntimeException {
     private final transient ApiStatus status;
 
     public ApiException(ApiStatus status) {
-        super(status.message(), null, false, false);
+        this(status, null);
+    }
+
+    public ApiException(ApiStatus status, @Nullable Throwable cause) {
+        super(status.message(), cause, false, false);
         this.status = status;
     }
 

@@ -242,7 +242,7 @@ public final class JsonPatch {
         boolean same =
                 there == null || there.isNull() ? wanted.isNull() : Trees.same(there, wanted);
         if (!same) {
-            throw fail("testing value " + path.text + " failed: test failed");
+            throw PatchException.testFailed(path.text);
         }
     }
 

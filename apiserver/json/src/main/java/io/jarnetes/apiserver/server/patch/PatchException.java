@@ -5,6 +5,7 @@ public final class PatchException extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final Kind kind;
+    private boolean failedTest;
 
     /** The status of the response. */
     public enum Kind {
@@ -28,6 +29,19 @@ public final class PatchException extends Exception {
 
     static PatchException badRequest(String message) {
         return new PatchException(Kind.BAD_REQUEST, message);
+    }
+
+    static PatchException testFailed(String path) {
+        PatchException error =
+                new PatchException(
+                        Kind.UNPROCESSABLE, "testing value " + path + " failed: test failed");
+        error.failedTest = true;
+        return error;
+    }
+
+    /** Whether a JSON patch's operation {@code test} has found another value. */
+    public boolean isFailedTest() {
+        return failedTest;
     }
 
     public Kind kind() {

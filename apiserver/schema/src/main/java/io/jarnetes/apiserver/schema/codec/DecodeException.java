@@ -7,7 +7,26 @@ package io.jarnetes.apiserver.schema.codec;
 public final class DecodeException extends Exception {
     private static final long serialVersionUID = 1L;
 
+    /** What couldn't be read. */
+    public enum Part {
+        YAML,
+        KIND,
+        API_VERSION,
+        CONTENT
+    }
+
+    private final Part part;
+
     public DecodeException(String message) {
+        this(Part.CONTENT, message);
+    }
+
+    DecodeException(Part part, String message) {
         super(message);
+        this.part = part;
+    }
+
+    public Part part() {
+        return part;
     }
 }

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.schema.codec;
 
+import io.jarnetes.apiserver.schema.codec.DecodeException.Part;
 import io.jarnetes.base.yaml.Yaml;
 import io.jarnetes.base.yaml.YamlException;
 import java.util.List;
@@ -35,7 +36,8 @@ public record RawTree(JsonNode tree, List<String> strictErrors, boolean infinite
                     Yaml.Document document = Yaml.read(body);
                     yield new RawTree(document.tree(), document.strictErrors(), false);
                 } catch (YamlException e) {
-                    throw new DecodeException("error converting YAML to JSON: " + e.getMessage());
+                    throw new DecodeException(
+                            Part.YAML, "error converting YAML to JSON: " + e.getMessage());
                 }
             }
             case PROTOBUF ->

@@ -4,6 +4,7 @@ import io.jarnetes.apiserver.schema.GroupVersion;
 import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.TypeSchema;
+import io.jarnetes.apiserver.schema.codec.DecodeException.Part;
 import io.jarnetes.kubemodel.GoJson;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -75,12 +76,14 @@ final class SchemaCodec implements TreeCodec {
         }
         if (tree.path("kind").asString("").isEmpty()) {
             throw new DecodeException(
+                    Part.KIND,
                     "Object 'Kind' is missing in '"
                             + new String(body, StandardCharsets.UTF_8)
                             + "'");
         }
         if (tree.path("apiVersion").asString("").isEmpty()) {
             throw new DecodeException(
+                    Part.API_VERSION,
                     "the API version in the data () does not match the expected API version ("
                             + expected.apiVersion()
                             + ")");
@@ -119,7 +122,7 @@ final class SchemaCodec implements TreeCodec {
             return RawTree.read(body, type);
         } catch (DecodeException e) {
             throw type == MediaType.JSON
-                    ? new DecodeException(NO_VERSION_KIND + e.getMessage())
+                    ? new DecodeException(Part.KIND, NO_VERSION_KIND + e.getMessage())
                     : e;
         }
     }
@@ -137,6 +140,7 @@ final class SchemaCodec implements TreeCodec {
         }
         if (!(raw instanceof ObjectNode object)) {
             throw new DecodeException(
+                    Part.KIND,
                     NO_VERSION_KIND
                             + "json: cannot unmarshal "
                             + goName(raw)
@@ -168,6 +172,7 @@ final class SchemaCodec implements TreeCodec {
             JsonNode value = object.path(field);
             if (!value.isMissingNode() && !value.isNull() && !value.isString()) {
                 throw new DecodeException(
+                        Part.KIND,
                         NO_VERSION_KIND
                                 + "json: cannot unmarshal "
                                 + goName(value)
@@ -178,7 +183,7 @@ final class SchemaCodec implements TreeCodec {
         }
         String version = object.path("apiVersion").asString("");
         if (version.indexOf('/') != version.lastIndexOf('/')) {
-            throw new DecodeException("unexpected GroupVersion string: " + version);
+            throw new DecodeException(Part.KIND, "unexpected GroupVersion string: " + version);
         }
         GroupVersionKind own = GroupVersionKind.of(object);
         boolean complete = !own.kind().isEmpty() && object.path("apiVersion").isString();

@@ -9,6 +9,7 @@ import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.kinds.BuiltInRegistry;
 import io.jarnetes.apiserver.server.storage.Storage;
+import io.jarnetes.apiserver.server.storage.UnreadableValueException;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubemodel.Trees;
@@ -189,13 +190,10 @@ public final class Bootstrap implements AutoCloseable {
             seeder.store("", "secrets").list(RequestContext.internal(""), ListOptions.CACHED);
         } catch (ApiException e) {
             String why = String.valueOf(e.getMessage());
-            if (why.contains("unable to transform key")) {
+            if (UnreadableValueException.in(e).orElseThrow(() -> e).undecryptable()) {
                 hooks.secrets(Optional.of(why));
                 throw new IllegalStateException(
                         "not ready, because --encryption-provider-config lacks a key: " + why);
-            }
-            if (!Steps.unreadable(e)) {
-                throw e;
             }
         }
         hooks.secrets(Optional.empty());

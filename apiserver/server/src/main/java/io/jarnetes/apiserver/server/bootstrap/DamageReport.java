@@ -1,6 +1,8 @@
 package io.jarnetes.apiserver.server.bootstrap;
 
 import io.jarnetes.apiserver.server.storage.Storage;
+import io.jarnetes.apiserver.server.storage.UnreadableValueException;
+import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import io.jarnetes.kubemodel.Trees;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -17,8 +19,18 @@ record DamageReport(Storage storage, Seeder seeder, Hooks hooks, boolean rbac) {
     ObjectNode tree() {
         ObjectNode report = Trees.object();
         ArrayNode unreadable = report.putArray("unreadable");
+        ArrayNode values = report.putArray("values");
+        report.put("secretsRead", hooks.secretsRead());
         for (Storage.Resource resource : storage.resources()) {
-            resource.lister().unreadable(MOST_UNREADABLE).forEach(unreadable::add);
+            for (StorageException error : resource.lister().unreadable(MOST_UNREADABLE)) {
+                unreadable.add(error.getMessage());
+                if (error instanceof UnreadableValueException e) {
+                    values.addObject()
+                            .put("key", e.key())
+                            .put("problem", e.undecryptable() ? "undecryptable" : "undecodable")
+                            .put("detail", e.detail());
+                }
+            }
         }
         // The policy itself may be among the unreadable values.
         if (rbac && hooks.finished(Hooks.RBAC) && unreadable.isEmpty()) {

@@ -71,6 +71,7 @@ public final class Hooks {
 
     private final Map<String, AtomicBoolean> done = new LinkedHashMap<>();
     private volatile Optional<String> secrets = Optional.of("the Secrets have not been read yet");
+    private volatile boolean secretsRead;
     private volatile @Nullable DamageReport damage;
 
     /**
@@ -114,6 +115,12 @@ public final class Hooks {
     /** Notes why the stored Secrets can't be read; empty once they can. */
     void secrets(Optional<String> failure) {
         secrets = failure;
+        secretsRead = true;
+    }
+
+    /** Whether the first attempt to read the Secrets is over, whatever its result. */
+    boolean secretsRead() {
+        return secretsRead;
     }
 
     void damage(DamageReport report) {

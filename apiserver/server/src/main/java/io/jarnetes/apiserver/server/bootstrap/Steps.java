@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.bootstrap;
 
 import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.server.storage.UnreadableValueException;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import io.jarnetes.base.Rhythm;
 import io.jarnetes.base.Supervisor;
@@ -139,7 +140,7 @@ final class Steps implements AutoCloseable {
                 hooks.finish(hook);
                 return;
             } catch (ApiException | StorageException e) {
-                if (unreadable(e)) {
+                if (UnreadableValueException.in(e).isPresent()) {
                     // A value in etcd is invalid, and only a person can repair it. The server is
                     // more useful if it starts anyway.
                     log.error(
@@ -168,10 +169,6 @@ final class Steps implements AutoCloseable {
                 return;
             }
         }
-    }
-
-    static boolean unreadable(RuntimeException e) {
-        return String.valueOf(e.getMessage()).matches(".*unable to (decode|transform) key \".*");
     }
 
     /** False if the thread was interrupted, because the server stops. */

@@ -64,7 +64,7 @@ final class BodyReader {
             report(decoded, found, expected, validation, warnings);
             return decoded.object();
         } catch (DecodeException e) {
-            throw unreadable(request.body(), expected, String.valueOf(e.getMessage()));
+            throw unreadable(request.body(), expected, e);
         }
     }
 
@@ -174,26 +174,22 @@ final class BodyReader {
                 + expected.kind();
     }
 
-    private static ApiException unreadable(byte[] body, GroupVersionKind expected, String message) {
-        String text = new String(body, StandardCharsets.UTF_8);
+    private static ApiException unreadable(
+            byte[] body, GroupVersionKind expected, DecodeException error) {
+        String message = String.valueOf(error.getMessage());
         GroupVersionKind found = kindOf(body, expected);
-        boolean yaml = message.startsWith(YAML_ERROR);
-        if (yaml
-                || message.startsWith("unexpected GroupVersion string")
-                || message.startsWith("Object 'Kind' is missing")) {
-            return unrecognized(
-                    body, expected, yaml ? message.substring(YAML_ERROR.length()) : message);
-        }
-        if (message.startsWith("the API version in the data")) {
-            return ApiException.badRequest(message);
-        }
-        if (found != null && !message.contains("couldn't get version/kind")) {
-            return ApiException.badRequest(handled(found, expected) + ": " + message);
-        }
-        if (!message.contains("couldn't get version/kind") && !text.isBlank()) {
-            return ApiException.badRequest(handled(expected, expected) + ": " + message);
-        }
-        return unrecognized(body, expected, message);
+        return switch (error.part()) {
+            case YAML -> unrecognized(body, expected, message.substring(YAML_ERROR.length()));
+            case KIND -> unrecognized(body, expected, message);
+            case API_VERSION -> ApiException.badRequest(message);
+            case CONTENT ->
+                    found == null && new String(body, StandardCharsets.UTF_8).isBlank()
+                            ? unrecognized(body, expected, message)
+                            : ApiException.badRequest(
+                                    handled(found == null ? expected : found, expected)
+                                            + ": "
+                                            + message);
+        };
     }
 
     private static ApiException unrecognized(

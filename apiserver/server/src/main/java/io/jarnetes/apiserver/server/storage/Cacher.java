@@ -427,14 +427,14 @@ final class Cacher implements EtcdFeed.Sink {
         watchers.concernedBy(event).forEach(watcher -> watcher.offer(event));
     }
 
-    List<String> unreadable(int most) {
-        List<String> errors = new ArrayList<>();
+    List<StorageException> unreadable(int most) {
+        List<StorageException> errors = new ArrayList<>();
         lock.get(contents::broken)
                 .visit(
                         prefix,
                         EtcdKv.prefixEnd(prefix),
                         each -> {
-                            errors.add(String.valueOf(each.why().getMessage()));
+                            errors.add(each.why());
                             return errors.size() < most;
                         });
         return errors;

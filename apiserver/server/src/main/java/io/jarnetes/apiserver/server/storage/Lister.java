@@ -101,7 +101,7 @@ public final class Lister {
     }
 
     /** The errors of the first values that the cache can't read; empty until it is loaded. */
-    public List<String> unreadable(int most) {
+    public List<StorageException> unreadable(int most) {
         return cacher.unreadable(most);
     }
 

@@ -350,20 +350,15 @@ public final class ResourceStorage {
         try {
             plain = transformer.fromStorage(value, key).bytes();
         } catch (StorageException e) {
-            throw corrupt("unable to transform key", key, e);
+            throw new UnreadableValueException(key, true, e);
         }
         try {
             byte[] json = codec.decode(plain).json();
             return new StoredObject(key, revision, StoredJson.withRevision(json, revision), plain);
         } catch (RuntimeException e) {
             // People can write anything into etcd, so any part of the decoder may fail.
-            throw corrupt("unable to decode key", key, e);
+            throw new UnreadableValueException(key, false, e);
         }
-    }
-
-    private static StorageException corrupt(String what, String key, RuntimeException e) {
-        return new StorageException(
-                StorageException.Kind.CORRUPT, what + " \"" + key + "\": " + e.getMessage(), e);
     }
 
     private static ObjectNode withRevision(ObjectNode object, long revision) {

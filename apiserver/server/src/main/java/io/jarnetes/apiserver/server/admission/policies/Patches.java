@@ -64,11 +64,10 @@ public record Patches(TreeCodec codec, Defaulting defaulting, Overlay overlay) {
             JsonNode patched = JsonPatch.apply(codec.canonical(object), operations);
             return settled(patched, object);
         } catch (PatchException e) {
-            String why = String.valueOf(e.getMessage());
-            if (why.endsWith(": test failed")) {
+            if (e.isFailedTest()) {
                 return object;
             }
-            throw new PolicyException("JSON Patch: " + why);
+            throw new PolicyException("JSON Patch: " + e.getMessage());
         }
     }
 

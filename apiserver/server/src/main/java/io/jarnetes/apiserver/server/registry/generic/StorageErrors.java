@@ -6,6 +6,7 @@ import io.jarnetes.apiserver.server.errors.ApiStatus;
 import io.jarnetes.apiserver.server.errors.StatusCause;
 import io.jarnetes.apiserver.server.errors.StatusDetails;
 import io.jarnetes.apiserver.server.storage.StoredObject;
+import io.jarnetes.apiserver.server.storage.UnreadableValueException;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import io.jarnetes.apiserver.server.tree.Meta;
 import java.util.List;
@@ -53,10 +54,15 @@ final class StorageErrors {
             case UNAVAILABLE -> ApiException.internalError(message);
             case REFUSED -> ApiException.unclassified(message);
             // For an object that can't be decoded, upstream's error has no reason.
-            case CORRUPT ->
-                    message.startsWith("unable to transform")
-                            ? ApiException.internalError(message)
-                            : ApiException.unclassified(message);
+            case CORRUPT -> {
+                boolean undecryptable =
+                        e instanceof UnreadableValueException value && value.undecryptable();
+                ApiException error =
+                        undecryptable
+                                ? ApiException.internalError(message)
+                                : ApiException.unclassified(message);
+                yield new ApiException(error.status(), e);
+            }
         };
     }
 

@@ -1,5 +1,8 @@
 package io.jarnetes.apiserver.server.storage.etcd;
 
+import io.jarnetes.etcd.client.EtcdException;
+import io.jarnetes.etcd.rpc.wire.Code;
+
 /** A failed operation of the storage; {@code registry} converts it to a Status. */
 public class StorageException extends RuntimeException {
 
@@ -49,7 +52,7 @@ public class StorageException extends RuntimeException {
     /** Whether etcd has answered, but doesn't accept the client or its request. */
     public final boolean isRefusal() {
         return kind == Kind.REFUSED
-                || String.valueOf(getMessage()).contains("etcdserver: permission denied");
+                || (getCause() instanceof EtcdException e && e.code() == Code.PERMISSION_DENIED);
     }
 
     public final Kind kind() {
