@@ -34,7 +34,7 @@ record CertificateRules(Instant now, boolean thorough) {
         Instant from = certificate.getNotBefore().toInstant();
         Instant until = certificate.getNotAfter().toInstant();
         if (now.isAfter(until)) {
-            throw new PkiException(name + " expired on " + until);
+            throw PkiException.expired(name, until);
         }
         if (now.isBefore(from)) {
             throw new PkiException(

@@ -28,7 +28,11 @@ public final class PkiCheck {
      * @param text names the file, and never quotes a key
      * @param spare whether the file is only the source of a kubeconfig, which still works
      */
-    public record Fault(String owner, String text, boolean spare) {}
+    public record Fault(String owner, String text, boolean spare, boolean expired) {
+        Fault(String owner, PkiException error, boolean spare) {
+            this(owner, String.valueOf(error.getMessage()), spare, error.isExpiry());
+        }
+    }
 
     /**
      * @param server the API server's URL
@@ -55,15 +59,14 @@ public final class PkiCheck {
                             fault(profile, trusted).ifPresent(faults::add);
                         }
                     } catch (PkiException e) {
-                        faults.add(
-                                new Fault(authority.file(), String.valueOf(e.getMessage()), false));
+                        faults.add(new Fault(authority.file(), e, false));
                     }
                 });
         return faults;
     }
 
     private Optional<Fault> fault(Profile profile, List<X509Certificate> trusted) {
-        Optional<String> inKubeconfig = kubeconfig(profile, trusted);
+        Optional<PkiException> inKubeconfig = kubeconfig(profile, trusted);
         // Health checks read the administrator's key and certificate directly.
         boolean spare =
                 inKubeconfig.isEmpty()
@@ -71,15 +74,15 @@ public final class PkiCheck {
                         && !PkiDirectory.isAdministrator(profile);
         return pair(profile, trusted)
                 .or(() -> inKubeconfig)
-                .map(text -> new Fault(profile.name(), text, spare));
+                .map(error -> new Fault(profile.name(), error, spare));
     }
 
-    Optional<String> authority(Profile.Authority authority) {
-        return PkiException.messageOf(() -> requireAuthority(authority));
+    Optional<PkiException> authority(Profile.Authority authority) {
+        return PkiException.thrownBy(() -> requireAuthority(authority));
     }
 
-    Optional<String> pair(Profile profile, List<X509Certificate> trusted) {
-        return PkiException.messageOf(() ->
+    Optional<PkiException> pair(Profile profile, List<X509Certificate> trusted) {
+        return PkiException.thrownBy(() ->
                 requirePair(
                         profile,
                         pki.certificate(profile.name()),
@@ -87,9 +90,9 @@ public final class PkiCheck {
                         trusted));
     }
 
-    Optional<String> kubeconfig(Profile profile, List<X509Certificate> trusted) {
+    Optional<PkiException> kubeconfig(Profile profile, List<X509Certificate> trusted) {
         return PkiDirectory.hasKubeconfig(profile)
-                ? PkiException.messageOf(
+                ? PkiException.thrownBy(
                         () -> requireKubeconfig(profile, pki.kubeconfig(profile.name()), trusted))
                 : Optional.empty();
     }
@@ -97,14 +100,13 @@ public final class PkiCheck {
     /** Whether a certificate and key at any paths would work for the profile. */
     public boolean acceptsPair(
             Profile profile, Path file, Path key, List<X509Certificate> trusted) {
-        return PkiException.messageOf(() -> requirePair(profile, file, key, trusted)).isEmpty();
+        return PkiException.thrownBy(() -> requirePair(profile, file, key, trusted)).isEmpty();
     }
 
     /** Whether a kubeconfig at any path would work; true for a profile that has none. */
     public boolean acceptsKubeconfig(Profile profile, Path file, List<X509Certificate> trusted) {
         return !PkiDirectory.hasKubeconfig(profile)
-                || PkiException.messageOf(() -> requireKubeconfig(profile, file, trusted))
-                        .isEmpty();
+                || PkiException.thrownBy(() -> requireKubeconfig(profile, file, trusted)).isEmpty();
     }
 
     /** Whether the current user of an accepted kubeconfig has an administrator's certificate. */

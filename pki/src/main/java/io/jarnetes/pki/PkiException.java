@@ -1,5 +1,6 @@
 package io.jarnetes.pki;
 
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -8,12 +9,24 @@ public final class PkiException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
+    private boolean expiry;
+
     public PkiException(String message) {
         super(message);
     }
 
     public PkiException(String message, Throwable cause) {
         super(message, cause);
+    }
+
+    static PkiException expired(String name, Instant until) {
+        PkiException error = new PkiException(name + " expired on " + until);
+        error.expiry = true;
+        return error;
+    }
+
+    boolean isExpiry() {
+        return expiry;
     }
 
     /** Returns the result of reading a file; empty if the file is missing or damaged. */
@@ -25,13 +38,13 @@ public final class PkiException extends RuntimeException {
         }
     }
 
-    /** Runs a check and returns its error message; empty if it passes. */
-    static Optional<String> messageOf(Runnable check) {
+    /** Runs a check and returns its error; empty if it passes. */
+    static Optional<PkiException> thrownBy(Runnable check) {
         try {
             check.run();
             return Optional.empty();
         } catch (PkiException e) {
-            return Optional.of(String.valueOf(e.getMessage()));
+            return Optional.of(e);
         }
     }
 }

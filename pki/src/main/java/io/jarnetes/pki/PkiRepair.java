@@ -37,6 +37,7 @@ public final class PkiRepair {
                     allowReading(authority.file());
                     signed.forEach(profile -> allowReading(profile.name()));
                     check.authority(authority)
+                            .map(PkiException::getMessage)
                             .ifPresent(fault -> repairAuthority(authority, signed, fault));
                     signed.forEach(this::repair);
                 });
@@ -121,6 +122,7 @@ public final class PkiRepair {
 
     private void repair(Profile profile) {
         check.pair(profile, trusted(profile))
+                .map(PkiException::getMessage)
                 .ifPresent(fault ->
                         report.accept(
                                 fault
@@ -129,6 +131,7 @@ public final class PkiRepair {
                                                 ? "signed a new certificate for the same key"
                                                 : newKey(profile))));
         check.kubeconfig(profile, trusted(profile))
+                .map(PkiException::getMessage)
                 .ifPresent(fault -> {
                     writeKubeconfig(profile);
                     report.accept(fault + ": rewrote its cluster and user entries");

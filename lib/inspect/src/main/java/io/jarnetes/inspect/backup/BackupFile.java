@@ -141,9 +141,9 @@ public final class BackupFile {
                             source
                                     + " is in use by a running etcd; stop that, or read it with"
                                     + " --endpoints");
-            case CorruptFileException e when e.found().endsWith("truncated") ->
+            case CorruptFileException e when e.damage() == CorruptFileException.Damage.TRUNCATED ->
                     DamageException.cut(source);
-            case CorruptFileException e when e.found().contains("without etcd's buckets") ->
+            case CorruptFileException e when e.damage() == CorruptFileException.Damage.FOREIGN ->
                     new InspectException(source + " is another program's bbolt file, not etcd's");
             case CorruptFileException e -> DamageException.damaged(source, e.found());
             case OutOfMemoryError _ ->

@@ -41,7 +41,7 @@ record StoppedMember(BackupFile file, LogReplay log) {
             return LogReplay.read(wal, database);
         } catch (DiskException e) {
             // The members are read from the database, which may be what is damaged.
-            if (!String.valueOf(e.getMessage()).contains(wal.toString())) {
+            if (!e.file().startsWith(wal.toString())) {
                 throw e;
             }
             String why =

@@ -1,6 +1,8 @@
 package io.jarnetes.etcd.ctl.command;
 
+import io.jarnetes.base.Failure;
 import io.jarnetes.base.Invocation;
+import io.jarnetes.etcd.storage.disk.CorruptFileException;
 import io.jarnetes.text.flags.FlagException;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,6 +62,16 @@ public final class Runner {
         } catch (ExitException e) {
             if (e.getMessage() != null) {
                 invocation.err().println("Error: " + e.getMessage());
+            }
+            if (e.getCause() instanceof CorruptFileException damage) {
+                invocation
+                        .failures()
+                        .accept(
+                                new Failure(
+                                        Failure.Kind.DATA_DAMAGED,
+                                        damage.file(),
+                                        damage.found(),
+                                        ""));
             }
             return e.status();
         }

@@ -80,6 +80,7 @@ final class BboltFile implements BackendFile {
                 && !names.contains(Bucket.META.diskName())
                 && !names.contains(Bucket.KEY.diskName())) {
             throw new CorruptFileException(
+                    CorruptFileException.Damage.FOREIGN,
                     path,
                     0,
                     "a bbolt file without etcd's buckets key and meta; it has " + names,

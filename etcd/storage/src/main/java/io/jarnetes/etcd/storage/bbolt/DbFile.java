@@ -153,6 +153,7 @@ final class DbFile {
         long most = size / pageSize;
         if (meta.highWater() < Format.FIRST_PAGE || meta.highWater() > most) {
             throw new CorruptFileException(
+                    CorruptFileException.Damage.TRUNCATED,
                     file.path(),
                     size,
                     "the file ends here, and should have "

@@ -6,6 +6,14 @@ import java.nio.file.Path;
 public final class CorruptFileException extends DiskException {
     private static final long serialVersionUID = 1L;
 
+    public enum Damage {
+        TRUNCATED,
+        /** A sound bbolt file of another program. */
+        FOREIGN,
+        OTHER
+    }
+
+    private final Damage damage;
     private final String found;
 
     /**
@@ -14,8 +22,18 @@ public final class CorruptFileException extends DiskException {
      * @param advice what the operator can do
      */
     public CorruptFileException(Path path, long offset, String found, String advice) {
+        this(Damage.OTHER, path, offset, found, advice);
+    }
+
+    public CorruptFileException(
+            Damage damage, Path path, long offset, String found, String advice) {
         super(path.toString(), "corrupt at offset " + offset + ": " + found, advice);
+        this.damage = damage;
         this.found = found;
+    }
+
+    public Damage damage() {
+        return damage;
     }
 
     /** What was found, without the advice, which is meant for the operator of a member. */
