@@ -3,58 +3,53 @@ package io.jarnetes.launcher.up;
 import io.jarnetes.pki.Algorithm;
 import io.jarnetes.pki.Profiles;
 import java.security.KeyPair;
-import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 
 /**
  * Gives the administrator an RSA key, which older Java clients need. Generating it takes longer
  * than all other keys together, so a new control plane starts with an elliptic-curve key.
  */
-public final class AdministratorKey implements AutoCloseable {
+final class AdministratorKey implements AutoCloseable {
 
     private final Credentials credentials;
-    private @Nullable CompletableFuture<Void> replaced;
-    private boolean closed;
+    private final FutureTask<KeyPair> keys = new FutureTask<>(Algorithm.RSA_2048::generate);
+    private boolean done;
 
-    public AdministratorKey(Credentials credentials) {
+    AdministratorKey(Credentials credentials) {
         this.credentials = credentials;
     }
 
+    /** Generates the key in the background, so that {@link #replace} needn't wait for it. */
+    void prepare() {
+        Thread.ofPlatform().daemon().name("admin-key").start(keys);
+    }
+
     /**
-     * Starts the replacement in the background, once. The result completes normally even if that
-     * fails, because most clients can use the first key.
+     * Replaces the first key, once. Damaged files stay as they are, for {@code status} to report.
      */
-    public synchronized CompletableFuture<Void> replace() {
-        if (replaced == null) {
-            replaced =
-                    CompletableFuture.runAsync(
-                                    this::renew,
-                                    task ->
-                                            Thread.ofPlatform()
-                                                    .daemon()
-                                                    .name("admin-key")
-                                                    .start(task))
-                            .exceptionally(failure -> null);
+    synchronized void replace() {
+        try {
+            if (!done
+                    && !credentials.pki().suitsEveryClient(Profiles.admin())
+                    && !credentials.hasFaults()) {
+                // This does nothing if another thread has begun.
+                keys.run();
+                credentials
+                        .pki()
+                        .replaceKeys(Profiles.admin(), credentials.pkiOptions(), keys.get());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | RuntimeException e) {
+            // Most clients can use the first key, and the next start tries again.
         }
-        return replaced;
+        done = true;
     }
 
-    private void renew() {
-        if (!credentials.pki().suitsEveryClient(Profiles.admin())) {
-            write(Algorithm.RSA_2048.generate());
-        }
-    }
-
-    private synchronized void write(KeyPair keys) {
-        // Don't overwrite damaged files: `status` should report them as they are.
-        if (!closed && !credentials.hasFaults()) {
-            credentials.pki().replaceKeys(Profiles.admin(), credentials.pkiOptions(), keys);
-        }
-    }
-
-    /** Prevents further writes. It doesn't wait for a key, which the next start will then make. */
+    /** Prevents further writes. */
     @Override
     public synchronized void close() {
-        closed = true;
+        done = true;
     }
 }

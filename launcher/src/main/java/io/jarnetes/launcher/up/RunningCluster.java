@@ -130,6 +130,9 @@ public final class RunningCluster implements AutoCloseable {
      * Starts the components, and stops them again if that fails. See {@link ClusterSetup#start}.
      */
     void start() {
+        if (directory.isFresh() && !options.temporary() && policy().expectsHealth()) {
+            administratorKey.prepare();
+        }
         try {
             run(plan.notReady(), plan.from() != null || !directory.isFresh());
         } catch (RuntimeException | Error e) {
@@ -283,7 +286,7 @@ public final class RunningCluster implements AutoCloseable {
         // A temporary control plane makes the key only when its kubeconfig is asked for, so
         // that it doesn't take CPU time from the first test.
         if (!options.temporary()) {
-            administratorKey.replace().join();
+            administratorKey.replace();
         }
         if (staticPods != null) {
             staticPods.awaitMirrors(stop);
@@ -358,7 +361,7 @@ public final class RunningCluster implements AutoCloseable {
     }
 
     public Path kubeconfig() {
-        administratorKey.replace().join();
+        administratorKey.replace();
         return pki().kubeconfig("admin");
     }
 
