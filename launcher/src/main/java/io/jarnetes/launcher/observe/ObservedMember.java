@@ -103,6 +103,11 @@ public record ObservedMember(Observer observer, CommandLines.Member member) {
         return contact().status();
     }
 
+    /** Like {@link #status}, but asks again. */
+    public Optional<Status> statusNow() {
+        return contactAgain().status();
+    }
+
     /** 0 if it isn't known. */
     public long revision() {
         return status().map(Status::revision).orElse(0L);
@@ -187,18 +192,23 @@ public record ObservedMember(Observer observer, CommandLines.Member member) {
     /** etcd's error if its authentication keeps the API server from reading or writing a key. */
     public Optional<String> deniesApiServer(String key) {
         try {
-            // The trial write is an entry in the Raft log, so it is made only where it can fail.
-            if (isCurrent()
-                    && (quorumRead() == EtcdError.DENIED
-                            || errorOf(reader()::tryLogin) != EtcdError.AUTH_OFF)) {
-                asApiServer().checkAccess(key);
-            }
+            checkApiServer(key);
             return Optional.empty();
         } catch (ClientException e) {
             return Optional.of(e.text())
                     .filter(_ -> UpstreamTexts.etcdError(e) == EtcdError.DENIED);
         } catch (TlsException e) {
             return Optional.empty();
+        }
+    }
+
+    /** Like {@link #deniesApiServer(String)}, but throws every error. */
+    public void checkApiServer(String key) {
+        // The trial write is an entry in the Raft log, so it is made only where it can fail.
+        if (isCurrent()
+                && (quorumRead() == EtcdError.DENIED
+                        || errorOf(reader()::tryLogin) != EtcdError.AUTH_OFF)) {
+            asApiServer().checkAccess(key);
         }
     }
 

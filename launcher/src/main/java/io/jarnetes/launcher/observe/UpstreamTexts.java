@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.observe;
 
 import io.jarnetes.etcd.ctl.client.ClientException;
+import io.jarnetes.launcher.network.Answer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -75,6 +76,35 @@ public final class UpstreamTexts {
             }
         }
         throw new AssertionError("OTHER matches every text");
+    }
+
+    /** Whether a refused write will pass once a controller or an election has finished. */
+    public static boolean isTemporary(String message) {
+        return message.matches(
+                "(?s)"
+                        + WRAPPING
+                        + "(error looking up service account [^:]*/default:|status unknown for quota|not yet ready"
+                        + "|(rpc error: code = \\w+ desc = )?etcdserver: (leader changed|no leader|request timed out)).*");
+    }
+
+    /** Whether admission has judged an object and refused it, rather than failed to judge it. */
+    public static boolean isDecision(Answer refused) {
+        Refusal refusal = refusal(refused.text());
+        return switch (refusal.by()) {
+            case WEBHOOK -> true;
+            case VALIDATING_POLICY, MUTATING_POLICY ->
+                    !refused.text()
+                            .split(" denied request", 2)[1]
+                            .matches(
+                                    "(?s): (failed to configure (policy|binding)|[^']*expression '.*' resulted in error): .*");
+            case MISSING_ACCOUNT -> false;
+            default ->
+                    refused.code() == 403
+                            && !isTemporary(refused.text())
+                            && !refused.json()
+                                    .findValuesAsString("reason")
+                                    .contains("NamespaceTerminating");
+        };
     }
 
     /** Whether the scheduler's message says that so many nodes have no room for another Pod. */

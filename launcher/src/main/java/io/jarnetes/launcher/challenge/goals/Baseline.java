@@ -12,6 +12,7 @@ import io.jarnetes.launcher.directory.PrivateFile;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.keys.ClusterPki;
 import io.jarnetes.launcher.network.ApiProbe;
+import io.jarnetes.launcher.observe.Observer;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.pki.Profile;
@@ -53,8 +54,8 @@ public final class Baseline {
     /** Call this on the healthy cluster, before the first step. */
     public static Baseline begin(Path dir, Goals goals) {
         ObjectNode saved = Json.of("salt", UUID.randomUUID().toString());
-        try (ClusterApi api = ClusterApi.open(dir, Load.stretch(ApiProbe.STARTING))) {
-            saved.put("cluster", api.uid());
+        try (Observer observer = Observer.of(dir, Load.stretch(ApiProbe.STARTING))) {
+            saved.put("cluster", uidOf(observer.api()));
         }
         Baseline baseline = new Baseline(dir, saved, goals);
         PkiDirectory pki = ClusterPki.ofLastStart(dir).directory();
@@ -104,6 +105,11 @@ public final class Baseline {
 
     private static Path file(Path dir) {
         return ChallengeFiles.folder(dir).resolve("baseline.json");
+    }
+
+    /** Identifies the cluster, also after a restore. The read needs etcd's quorum. */
+    static String uidOf(ApiProbe api) {
+        return Trees.uid(api.client().get(Resource.NAMESPACES.path("", "kube-system")));
     }
 
     String clusterUid() {

@@ -76,7 +76,7 @@ final class Certificates {
         } else {
             components = EtcdMember.all(cluster).stream().map(EtcdMember::name).toList();
             components.forEach(member -> requirePair(cluster, member, use, trusted));
-            EtcdMember.all(cluster).forEach(EtcdMember::metrics);
+            EtcdMember.all(cluster).forEach(EtcdMember::status);
         }
         components.forEach(component -> RunningCheck.requireManifest(cluster, component));
     }
@@ -131,7 +131,7 @@ final class Certificates {
                 component);
     }
 
-    static Path path(Inspection cluster, String component, String flag) {
+    private static Path path(Inspection cluster, String component, String flag) {
         return cluster.manifests
                 .path(component, flag)
                 .orElseThrow(() -> Shortfall.CREDENTIALS.found(component));

@@ -4,6 +4,7 @@ import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.launcher.challenge.format.Entry;
 import io.jarnetes.launcher.challenge.format.Folder;
 import io.jarnetes.launcher.challenge.format.Text;
+import io.jarnetes.launcher.observe.Observer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +73,7 @@ public final class Checks {
         return cluster -> {
             List<Unmet> failures = new ArrayList<>();
             for (Future<Optional<Unmet>> each : cluster.begin(rules)) {
-                Optional<Unmet> failure = Inspection.result(each);
+                Optional<Unmet> failure = Observer.result(each);
                 if (failure.isEmpty()) {
                     return;
                 }

@@ -7,7 +7,6 @@ import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import io.jarnetes.base.yaml.Yaml;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.launcher.challenge.format.Entry;
-import io.jarnetes.launcher.directory.ExtraArgs;
 import io.jarnetes.launcher.keys.UnreadableValues;
 import io.jarnetes.launcher.manifests.Manifests;
 import java.io.IOException;
@@ -37,7 +36,7 @@ final class EncryptionChecks {
 
     private static void requireEncrypted(Inspection cluster, String prefix, Optional<String> name) {
         Path file = fileInEffect(cluster).orElseThrow(Shortfall.NO_ENCRYPTION::found);
-        String root = ExtraArgs.etcdPrefix(cluster.pki.options().components()) + "/";
+        String root = cluster.observer.etcdPrefix() + "/";
         try (Encryption encryption = Encryption.read(file)) {
             BiConsumer<String, byte[]> check =
                     (key, value) -> {

@@ -1,19 +1,17 @@
 package io.jarnetes.launcher.challenge.goals;
 
-import io.jarnetes.etcd.ctl.client.ClientConfig;
 import io.jarnetes.etcd.ctl.client.ClientException;
-import io.jarnetes.etcd.ctl.client.StoreProbe;
 import io.jarnetes.etcd.ctl.etcdctl.MemberReader;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.launcher.challenge.format.Entry;
-import io.jarnetes.launcher.directory.ExtraArgs;
-import io.jarnetes.launcher.status.MemberAgreement;
+import io.jarnetes.launcher.observe.Conflict;
+import io.jarnetes.launcher.observe.UpstreamTexts;
+import io.jarnetes.launcher.observe.UpstreamTexts.EtcdError;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The checks of etcd's members, space and keys. */
@@ -33,37 +31,23 @@ final class EtcdChecks {
 
     private static void etcdTakesWrites(Inspection cluster) {
         EtcdMember current = EtcdMember.requireQuorum(cluster);
-        Shortfall.NO_WRITES.failUnless(!current.hasAlarm());
+        Shortfall.NO_WRITES.failUnless(current.seen().alarms().isEmpty());
         for (EtcdMember each : EtcdMember.answering(cluster)) {
-            long quota = each.metric("etcd_server_quota_backend_bytes");
+            long quota = each.seen().quotaBytes();
             Shortfall.NEARLY_FULL.failUnless(
-                    quota <= 0 || (double) each.databaseBytes() < FULL * (double) quota,
+                    quota <= 0 || (double) each.status().databaseBytes() < FULL * (double) quota,
                     each.name());
         }
-        // With authentication on, the JSON gateway refuses certificates.
-        if (!current.answers().status().ok()) {
-            requirePermission(cluster, current);
-        }
+        // A dry run only reads etcd. These come last: without room, they would raise NOSPACE.
+        requireAccess(current, cluster.observer.etcdPrefix() + "/health", Shortfall.NO_WRITES);
+        requireAccess(current, "compact_rev_key", Shortfall.NO_COMPACTION);
     }
 
-    /** A dry run only reads etcd. Call this only if there is room, or it would raise NOSPACE. */
-    private static void requirePermission(Inspection cluster, EtcdMember member) {
-        ClientConfig config =
-                member.config(
-                        Certificates.path(cluster, Inspection.API_SERVER, "etcd-certfile"),
-                        Certificates.path(cluster, Inspection.API_SERVER, "etcd-keyfile"));
-        String root = ExtraArgs.etcdPrefix(cluster.pki.options().components());
-        try (StoreProbe etcd = new StoreProbe(config, cluster.limit)) {
-            requireAccess(etcd, root + "/health", Shortfall.NO_WRITES);
-            requireAccess(etcd, "compact_rev_key", Shortfall.NO_COMPACTION);
-        }
-    }
-
-    private static void requireAccess(StoreProbe etcd, String key, Shortfall denied) {
+    private static void requireAccess(EtcdMember member, String key, Shortfall denied) {
         try {
-            etcd.checkAccess(key);
+            member.seen().checkApiServer(key);
         } catch (ClientException e) {
-            throw ClientException.isDenial(e.text()) ? denied.found() : e;
+            throw UpstreamTexts.etcdError(e) == EtcdError.DENIED ? denied.found() : e;
         }
     }
 
@@ -95,15 +79,9 @@ final class EtcdChecks {
     }
 
     private static boolean areOneCluster(List<MemberReader.Listed> listed, List<EtcdMember> ours) {
-        String metrics =
-                ours.stream().map(each -> each.metrics().text()).collect(Collectors.joining());
-        return listed.size() == ours.size()
-                && listed.stream()
-                        .allMatch(each ->
-                                metrics.contains(
-                                        "etcd_server_id{server_id=\"%x\"}".formatted(each.id())))
-                && MemberAgreement.conflict(ours.stream().map(EtcdMember::answers).toList())
-                        .isEmpty();
+        List<Long> ids = ours.stream().map(each -> each.status().id()).sorted().toList();
+        return ids.equals(listed.stream().map(MemberReader.Listed::id).sorted().toList())
+                && Conflict.among(ours.stream().map(EtcdMember::seen).toList()).isEmpty();
     }
 
     static Rule key(Entry entry) {
@@ -136,9 +114,7 @@ final class EtcdChecks {
 
     private static EtcdMember newest(Inspection cluster) {
         return EtcdMember.answering(cluster).stream()
-                .max(
-                        Comparator.comparingLong(
-                                each -> each.metric("etcd_server_proposals_applied_total")))
+                .max(Comparator.comparingLong(each -> each.status().applied()))
                 .orElseThrow(Shortfall.NO_QUORUM::unknown);
     }
 
@@ -150,7 +126,7 @@ final class EtcdChecks {
                         EtcdMember.all(cluster).stream()
                                 .<Rule>map(each ->
                                         _ -> {
-                                            long bytes = each.databaseBytes();
+                                            long bytes = each.status().databaseBytes();
                                             Shortfall.DATABASE.failUnless(
                                                     bounds.contains(bytes), each.name(), bytes);
                                         })

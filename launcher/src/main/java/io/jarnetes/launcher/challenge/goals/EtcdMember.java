@@ -1,14 +1,12 @@
 package io.jarnetes.launcher.challenge.goals;
 
-import io.jarnetes.etcd.ctl.client.ClientConfig;
 import io.jarnetes.etcd.ctl.client.ClientException;
-import io.jarnetes.etcd.ctl.client.Security;
 import io.jarnetes.etcd.ctl.etcdctl.MemberReader;
 import io.jarnetes.launcher.challenge.files.ChallengeFiles;
-import io.jarnetes.launcher.cluster.CommandLines.Member;
-import io.jarnetes.launcher.cluster.MemberAnswers;
-import io.jarnetes.launcher.network.Answer;
-import io.jarnetes.launcher.network.ApiProbe;
+import io.jarnetes.launcher.observe.ObservedMember;
+import io.jarnetes.launcher.observe.Observer;
+import io.jarnetes.launcher.observe.UpstreamTexts;
+import io.jarnetes.launcher.observe.UpstreamTexts.EtcdError;
 import io.jarnetes.os.Platform;
 import io.jarnetes.pki.Algorithm;
 import io.jarnetes.pki.CertificateAuthority;
@@ -28,36 +26,28 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.Callable;
-import java.util.concurrent.Future;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/**
- * One member's answers. Its health and metrics need no user, so they can also be read while etcd's
- * authentication is on.
- */
-record EtcdMember(Inspection cluster, Member member) {
+/** One member's answers. A member that is stopped or silent ends the check as unknown. */
+record EtcdMember(Inspection cluster, ObservedMember seen) {
 
     static List<EtcdMember> all(Inspection cluster) {
-        return cluster.once(
-                "members",
-                () ->
-                        cluster.pki.lines().members().stream()
-                                .map(member -> new EtcdMember(cluster, member))
-                                .toList());
+        return cluster.observer.members().stream()
+                .map(seen -> new EtcdMember(cluster, seen))
+                .toList();
     }
 
-    /** A voter that has just made a linearizable read; empty without a quorum. */
+    /** The first voter that makes a linearizable read; empty without a quorum. */
     static Optional<EtcdMember> current(Inspection cluster) {
-        return cluster.first(
-                all(cluster).stream()
-                        .filter(EtcdMember::votes)
-                        .<Callable<EtcdMember>>map(each ->
-                                () -> {
-                                    each.requireCurrent();
-                                    return each;
-                                })
-                        .toList());
+        CompletableFuture<Optional<EtcdMember>> first = new CompletableFuture<>();
+        Function<EtcdMember, Boolean> ask =
+                each -> each.isCurrentVoter() && first.complete(Optional.of(each));
+        var _ =
+                cluster.observer
+                        .aside(() -> cluster.observer.each(all(cluster), ask))
+                        .whenComplete((_, _) -> first.complete(Optional.empty()));
+        return Observer.result(first);
     }
 
     static EtcdMember requireQuorum(Inspection cluster) {
@@ -65,97 +55,53 @@ record EtcdMember(Inspection cluster, Member member) {
     }
 
     static List<EtcdMember> answering(Inspection cluster) {
-        List<EtcdMember> all = all(cluster);
-        List<Future<Optional<Unmet>>> asked =
-                cluster.begin(all.stream().<Rule>map(each -> _ -> each.metrics()).toList());
-        return all.stream()
-                .filter(each -> Inspection.result(asked.get(all.indexOf(each))).isEmpty())
-                .toList();
+        // Ask all at once, so that silent members aren't waited for in turn.
+        var _ = cluster.observer.each(all(cluster), EtcdMember::answers);
+        return all(cluster).stream().filter(EtcdMember::answers).toList();
     }
 
     String name() {
-        return member.name();
+        return seen.name();
     }
 
-    boolean votes() {
-        return !cluster.pki.lines().isLearner(name());
+    private boolean answers() {
+        return cluster.failure(_ -> status()).isEmpty();
     }
 
-    private ApiProbe probe() {
-        return cluster.once(
-                name(),
-                () -> {
-                    try {
-                        return cluster.closeLater(
-                                ApiProbe.member(
-                                        member.clientUrl(),
-                                        cluster.pki.directory(),
-                                        cluster.limit));
-                    } catch (IllegalStateException e) {
-                        throw Shortfall.NO_ACCESS.unknown();
-                    }
-                });
+    private boolean isCurrentVoter() {
+        return cluster.failure(_ -> requireCurrent()).isEmpty() && !status().learner();
     }
 
-    private Answer ask(String path) {
+    MemberReader.Status status() {
         Unmet silent = Shortfall.SILENT.unknown(name());
         if (!cluster.runs(name())) {
             throw silent;
         }
-        ApiProbe probe = probe();
-        Answer answer = cluster.promptly(name() + path, silent, () -> probe.ask(path));
-        if (answer.code() == 0) {
-            throw silent;
-        }
-        return answer;
-    }
-
-    Answer metrics() {
-        Answer metrics = ask("/metrics");
-        if (!metrics.ok()) {
-            throw Shortfall.SILENT.unknown(name());
-        }
-        return metrics;
-    }
-
-    long metric(String name) {
-        return MemberAnswers.metric(metrics(), name);
-    }
-
-    long databaseBytes() {
-        return metric("etcd_mvcc_db_total_size_in_bytes");
+        // Unusable certificates are another reason than silence.
+        var _ = seen.reader();
+        return cluster.promptly(name(), silent, seen::status).orElseThrow(() -> silent);
     }
 
     void requireCurrent() {
+        Unmet silent = Shortfall.SILENT.unknown(name());
         Shortfall.LEADERLESS.failUnless(
-                metric("etcd_server_has_leader") == 1
+                status().leader() != 0
                         && cluster.majorityRuns()
-                        && ask("/health?exclude=NOSPACE&exclude=CORRUPT").ok(),
+                        && cluster.promptly(name() + " reads", silent, seen::isCurrent),
                 name());
-    }
-
-    boolean hasAlarm() {
-        return !ask("/health?serializable=true").ok();
-    }
-
-    /** Ask only a member that is known to work. */
-    MemberAnswers answers() {
-        return cluster.once(name() + " answers", () -> MemberAnswers.ask(member, probe()));
     }
 
     /** Reads as etcdctl does in the student's shell or, if etcd refuses that user, as root. */
     <T> T read(Function<MemberReader, T> reading) {
-        PkiDirectory pki = cluster.pki.directory();
-        String client = Profiles.etcdHealthcheckClient().name();
-        try (MemberReader reader = connect(pki.certificate(client), pki.key(client))) {
-            return reading.apply(reader);
+        try {
+            return reading.apply(seen.reader());
         } catch (ClientException e) {
-            if (!ClientException.isDenial(e.text())) {
+            if (UpstreamTexts.etcdError(e) != EtcdError.DENIED) {
                 throw e;
             }
         }
-        try (MemberReader reader = connectAsRoot(pki)) {
-            return reading.apply(reader);
+        try {
+            return reading.apply(connectAsRoot(cluster.pki.directory()));
         } catch (IOException | CertificateEncodingException e) {
             throw Shortfall.NO_ACCESS.unknown();
         }
@@ -180,23 +126,9 @@ record EtcdMember(Inspection cluster, Member member) {
                     file,
                     Pem.text("CERTIFICATE", root.getEncoded())
                             + Pem.text("PRIVATE KEY", keys.getPrivate().getEncoded()));
-            return connect(file, file);
+            return seen.reader(file, file);
         } finally {
             Files.deleteIfExists(file);
         }
-    }
-
-    private MemberReader connect(Path certificate, Path key) {
-        return new MemberReader(config(certificate, key), member.clientUrl(), cluster.limit);
-    }
-
-    ClientConfig config(Path certificate, Path key) {
-        Path authority = cluster.pki.directory().certificate(Profile.Authority.ETCD.file());
-        Security security =
-                new Security(
-                        certificate.toString(), key.toString(), authority.toString(), false, "");
-        Duration limit = cluster.limit;
-        return new ClientConfig(
-                List.of(member.clientUrl()), limit, limit, limit, 0, 0, security, null);
     }
 }

@@ -4,18 +4,16 @@ import io.jarnetes.base.Load;
 import io.jarnetes.etcd.ctl.client.ClientException;
 import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.Resource;
-import io.jarnetes.kubeclient.StoppedException;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.challenge.format.Text;
-import io.jarnetes.launcher.cluster.CommandLines;
-import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.directory.StatusFile;
 import io.jarnetes.launcher.keys.ClusterPki;
 import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.network.Answer;
 import io.jarnetes.launcher.network.ApiProbe;
+import io.jarnetes.launcher.observe.Observer;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
 import io.jarnetes.pki.PkiException;
@@ -23,23 +21,16 @@ import io.jarnetes.text.pem.TlsException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * One evaluation, with its threads and connections. Checks run in parallel and share all answers,
- * so that a silent server is waited for only once.
+ * One evaluation. It turns the answers of an observer into objects, or into the reason why a check
+ * can't be judged.
  */
 final class Inspection implements AutoCloseable {
 
@@ -51,29 +42,22 @@ final class Inspection implements AutoCloseable {
     /** For a server that has shown that it works, and so is at worst slow. */
     private static final Duration REQUEST_LIMIT = Duration.ofSeconds(10);
 
-    private static final long LOOK_MILLIS = 20;
+    private static final Duration POLL = Duration.ofMillis(1);
 
     final Path dir;
     final Baseline baseline;
-    final Remembered remembered;
+    final Observer observer;
     final ClusterPki pki;
     final Manifests manifests;
-    final Duration limit = Load.stretch(REQUEST_LIMIT);
 
     private final List<ComponentStatus> statuses;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final Map<String, Future<?>> shared = new ConcurrentHashMap<>();
-    private final List<ApiProbe> probes = new CopyOnWriteArrayList<>();
     private final AtomicLong firstAnswers = new AtomicLong();
 
     private Inspection(Path dir, Baseline baseline) {
         this.dir = dir;
         this.baseline = baseline;
-        this.remembered = Remembered.read(dir);
-        this.pki =
-                new ClusterPki(
-                        Manifests.followed(remembered.lastStart()),
-                        CommandLines.ofLastStart(dir, remembered));
+        this.observer = Observer.of(dir, Load.stretch(REQUEST_LIMIT));
+        this.pki = new ClusterPki(observer.options(), observer.lines());
         this.manifests = new Manifests(dir);
         this.statuses = StatusFile.read(dir);
     }
@@ -82,19 +66,19 @@ final class Inspection implements AutoCloseable {
     static List<Optional<Text>> judge(Path dir, Baseline baseline, List<? extends Rule> rules) {
         try (Inspection cluster = new Inspection(dir.toAbsolutePath().normalize(), baseline)) {
             return cluster.begin(rules).stream()
-                    .map(each -> result(each).map(unmet -> unmet.reason))
+                    .map(each -> Observer.result(each).map(unmet -> unmet.reason))
                     .toList();
         }
     }
 
-    List<Future<Optional<Unmet>>> begin(List<? extends Rule> rules) {
-        return rules.stream().map(rule -> threads.submit(() -> failure(rule))).toList();
+    List<CompletableFuture<Optional<Unmet>>> begin(List<? extends Rule> rules) {
+        return rules.stream().map(rule -> observer.aside(() -> failure(rule))).toList();
     }
 
     /** Fails with the first rule in the list that doesn't hold. */
     void requireAll(List<Rule> rules) {
         for (Future<Optional<Unmet>> each : begin(rules)) {
-            Optional<Unmet> failure = result(each);
+            Optional<Unmet> failure = Observer.result(each);
             if (failure.isPresent()) {
                 throw failure.get();
             }
@@ -116,67 +100,19 @@ final class Inspection implements AutoCloseable {
         }
     }
 
-    /** Does the work only for the first caller with this key. */
-    @SuppressWarnings("unchecked") // Each key is used with one type.
-    <T> T once(String key, Callable<T> work) {
-        return result((Future<T>) shared.computeIfAbsent(key, _ -> threads.submit(work)));
-    }
-
-    /** Like {@link #once}, but soon gives up on a server that is silent. */
-    <T> T promptly(String key, Unmet silent, Callable<T> request) {
-        return once(
-                key,
+    /** Waits for a server's first answer, but soon gives up on one that is silent. */
+    <T> T promptly(String key, Unmet silent, Supplier<T> request) {
+        return observer.once(
+                "promptly " + key,
                 () -> {
-                    Future<T> answer = threads.submit(request);
-                    ProgressTimeout timeout = new ProgressTimeout(SILENCE_LIMIT, firstAnswers::get);
-                    while (!isDone(answer)) {
-                        if (timeout.exhausted()) {
-                            throw silent;
-                        }
+                    Future<T> answer = observer.aside(request);
+                    if (!new ProgressTimeout(SILENCE_LIMIT, firstAnswers::get)
+                            .await(POLL, answer::isDone)) {
+                        throw silent;
                     }
-                    T result = result(answer);
                     firstAnswers.incrementAndGet();
-                    return result;
+                    return Observer.result(answer);
                 });
-    }
-
-    private static boolean isDone(Future<?> work) throws InterruptedException {
-        try {
-            work.get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
-            return true;
-        } catch (ExecutionException | TimeoutException e) {
-            return work.isDone();
-        }
-    }
-
-    /** The result of whichever work succeeds first. */
-    <T> Optional<T> first(List<Callable<T>> work) {
-        try {
-            return work.isEmpty() ? Optional.empty() : Optional.of(threads.invokeAny(work));
-        } catch (ExecutionException e) {
-            return Optional.empty();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new StoppedException();
-        }
-    }
-
-    static <T> T result(Future<T> work) {
-        try {
-            return work.get();
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException cause
-                    ? cause
-                    : new IllegalStateException("a check has failed", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new StoppedException();
-        }
-    }
-
-    ApiProbe closeLater(ApiProbe probe) {
-        probes.add(probe);
-        return probe;
     }
 
     /** False for a component that is stopped, has failed, or waits for its restart. */
@@ -191,37 +127,29 @@ final class Inspection implements AutoCloseable {
         return pki.lines().majorityRuns(this::runs);
     }
 
-    private ClusterApi connection() {
-        return once(
-                "connection",
-                () -> {
-                    ClusterApi api = ClusterApi.open(dir, limit);
-                    probes.add(api.probe);
-                    return api;
-                });
-    }
-
-    /** See {@link ClusterApi#uid}. */
+    /** See {@link Baseline#uidOf}. */
     String uid() {
         if (!runs(API_SERVER) || !majorityRuns()) {
             throw Shortfall.NO_API.unknown();
         }
-        return promptly("uid", Shortfall.NO_API.unknown(), connection()::uid);
+        ApiProbe api = observer.api();
+        return promptly("uid", Shortfall.NO_API.unknown(), () -> Baseline.uidOf(api));
     }
 
     /** Fails unless the API server reaches a quorum, because some answers come from its caches. */
     ApiProbe api() {
         var _ = uid();
-        return connection().probe;
+        return observer.api();
     }
 
     Answer get(String path) {
-        return once(path, () -> api().ask(path));
+        var _ = uid();
+        return observer.get(path);
     }
 
     /** A request that the API server answers without etcd. */
     Answer getWithoutEtcd(String path) {
-        ApiProbe api = connection().probe;
+        ApiProbe api = observer.api();
         Answer answer = promptly(path, Shortfall.NO_API.unknown(), () -> api.ask(path));
         if (!answer.ok()) {
             throw Shortfall.NO_API.unknown();
@@ -247,7 +175,7 @@ final class Inspection implements AutoCloseable {
     }
 
     private List<ObjectNode> definitions() {
-        return items(ClusterApi.DEFINITIONS, "customresourcedefinitions");
+        return items(Kinds.DEFINITIONS, "customresourcedefinitions");
     }
 
     List<KubeObject> list(Resource resource, String namespace, String query) {
@@ -287,9 +215,6 @@ final class Inspection implements AutoCloseable {
 
     @Override
     public void close() {
-        // The threads end first, so that none of them opens another connection.
-        threads.shutdownNow();
-        threads.close();
-        probes.forEach(ApiProbe::close);
+        observer.close();
     }
 }

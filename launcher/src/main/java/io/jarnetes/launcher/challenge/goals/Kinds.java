@@ -4,8 +4,10 @@ import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.schema.ResourceTable;
 import io.jarnetes.apiserver.schema.VersionOrder;
 import io.jarnetes.inspect.values.RegistryNames;
+import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.launcher.text.UserException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -18,7 +20,9 @@ import tools.jackson.databind.node.ObjectNode;
  * Finds resources by the names that kubectl takes. It doesn't use discovery, so it works before a
  * cluster runs, and while an APIService is dead.
  */
-final class Kinds {
+public final class Kinds {
+
+    static final String DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 
     static final String NAME = "[A-Za-z][A-Za-z0-9.-]*";
 
@@ -100,12 +104,19 @@ final class Kinds {
         return BUILT_IN.named(name).or(() -> with(definitions.get()).named(name));
     }
 
+    /** Fails if the kind is neither built in, nor declared by a CRD. */
+    public static Resource require(String name, ApiClient api) {
+        return find(name, () -> Trees.objects(api.get(DEFINITIONS), "items"))
+                .orElseThrow(() ->
+                        new UserException("the cluster has no resource type \"" + name + "\""));
+    }
+
     Optional<Resource> named(String name) {
         return kinds.stream().filter(kind -> kind.hasName(name)).map(Kind::resource).findFirst();
     }
 
     /** The full name of an object's kind, such as {@code Deployment.v1.apps}. */
-    static String nameOf(JsonNode object) {
+    public static String nameOf(JsonNode object) {
         String[] parts = Trees.text(object, "apiVersion").split("/", 2);
         return Trees.text(object, "kind")
                 + "."

@@ -39,7 +39,7 @@ public record ObjectRef(String kind, String name, String namespace) {
         return namespace;
     }
 
-    String path(Resource resource) {
+    public String path(Resource resource) {
         return resource.path(namespace, name);
     }
 

@@ -160,7 +160,7 @@ record ReadyCheck(Inspection cluster, ObjectRef name, KubeObject object, int rep
 
     /** A Node stays Ready for almost a minute after it was stopped. */
     static boolean nodeWorks(Inspection cluster, String node) {
-        return cluster.once(
+        return cluster.observer.once(
                 "node " + node,
                 () -> {
                     boolean runs =

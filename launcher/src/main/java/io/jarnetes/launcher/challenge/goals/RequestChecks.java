@@ -6,10 +6,10 @@ import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.launcher.challenge.format.Entry;
 import io.jarnetes.launcher.challenge.format.Folder;
 import io.jarnetes.launcher.network.Answer;
+import io.jarnetes.launcher.observe.UpstreamTexts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The checks that ask the API server what it would allow. None of the requests is stored. */
@@ -116,17 +116,6 @@ record RequestChecks(Checks checks, Folder folder) {
         if (answer.ok() || Trees.text(answer.json(), "reason").equals("AlreadyExists")) {
             return Optional.of(true);
         }
-        boolean denied =
-                answer.code() == 403 || answer.text().matches("(?s).* denied (the )?request.*");
-        boolean accidental =
-                Stream.of(
-                                "is being terminated",
-                                "error looking up service account",
-                                "not yet ready to handle",
-                                "status unknown for quota",
-                                "resulted in error",
-                                "failed to configure")
-                        .anyMatch(answer.text()::contains);
-        return denied && !accidental ? Optional.of(false) : Optional.empty();
+        return UpstreamTexts.isDecision(answer) ? Optional.of(false) : Optional.empty();
     }
 }

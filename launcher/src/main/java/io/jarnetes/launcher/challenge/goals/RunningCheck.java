@@ -1,13 +1,11 @@
 package io.jarnetes.launcher.challenge.goals;
 
-import io.jarnetes.kubemodel.objects.Lease;
-import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.challenge.format.Entry;
-import io.jarnetes.launcher.cluster.LeaderLease;
 import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.manifests.Manifest;
 import io.jarnetes.launcher.network.Answer;
 import io.jarnetes.launcher.network.ApiProbe;
+import io.jarnetes.launcher.observe.ObservedMember;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -24,7 +22,7 @@ record RunningCheck(String name) implements Rule {
     @Override
     public void require(Inspection cluster) {
         Optional<Unmet> failure =
-                cluster.once("running " + name, () -> cluster.failure(this::judge));
+                cluster.observer.once("running " + name, () -> cluster.failure(this::judge));
         if (failure.isPresent()) {
             throw failure.get();
         }
@@ -61,12 +59,9 @@ record RunningCheck(String name) implements Rule {
     }
 
     private void member(Inspection cluster) {
-        EtcdMember member =
-                EtcdMember.all(cluster).stream()
-                        .filter(each -> each.name().equals(name))
-                        .findFirst()
-                        .orElseThrow(() -> Shortfall.NO_MEMBER.unknown(name));
-        member.requireCurrent();
+        ObservedMember member =
+                cluster.observer.member(name).orElseThrow(() -> Shortfall.NO_MEMBER.unknown(name));
+        new EtcdMember(cluster, member).requireCurrent();
         Shortfall.OUTDATED.failUnless(MemberData.exists(member.member().folder()), name);
         Certificates.requirePairs(cluster, name);
     }
@@ -84,8 +79,9 @@ record RunningCheck(String name) implements Rule {
     private void elected(Inspection cluster) {
         Launch launch = Launch.last(cluster.dir, name);
         boolean elects = cluster.pki.options().components().holdsLease(name);
+        var _ = cluster.uid();
         Shortfall.NOT_WORKING.failUnless(
-                elects ? leads(cluster, launch.time()) : isHealthy(cluster), name);
+                elects ? leads(cluster, launch.time()) : cluster.observer.healthz(name).ok(), name);
         cluster.manifests
                 .path(name, "kubeconfig")
                 .ifPresent(file -> {
@@ -101,22 +97,7 @@ record RunningCheck(String name) implements Rule {
 
     /** Every run has the same identity, so only a renewal after the start counts. */
     private boolean leads(Inspection cluster, Instant started) {
-        return cluster.find(new ObjectRef("lease", name, "kube-system"))
-                .map(Lease::new)
-                .filter(lease ->
-                        LeaderLease.isRenewedSince(lease, cluster.remembered.identity(), started))
-                .isPresent();
-    }
-
-    private boolean isHealthy(Inspection cluster) {
-        var _ = cluster.uid();
-        UpOptions options = cluster.pki.options();
-        int port =
-                name.equals("kube-scheduler")
-                        ? options.schedulerPort()
-                        : options.controllerManagerPort();
-        try (ApiProbe component = ApiProbe.selfSigned("https://127.0.0.1:" + port, cluster.limit)) {
-            return component.ask("/healthz").ok();
-        }
+        return cluster.find(new ObjectRef("lease", name, "kube-system")).isPresent()
+                && cluster.observer.isRenewed(name, started);
     }
 }

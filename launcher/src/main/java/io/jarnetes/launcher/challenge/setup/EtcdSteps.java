@@ -3,15 +3,14 @@ package io.jarnetes.launcher.challenge.setup;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Load;
 import io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram;
+import io.jarnetes.etcd.ctl.etcdctl.MemberReader;
 import io.jarnetes.etcd.server.probe.MemberProbe;
-import io.jarnetes.kubemodel.Json;
-import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.challenge.format.Entry;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.Subprogram;
 import io.jarnetes.launcher.directory.Ports;
-import io.jarnetes.launcher.network.Answer;
+import io.jarnetes.launcher.observe.UpstreamTexts.EtcdError;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.pki.PkiDirectory;
 import java.io.InputStream;
@@ -22,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Parses the steps that call etcd. */
 final class EtcdSteps {
@@ -65,15 +63,12 @@ final class EtcdSteps {
         return entry.matching(".{1,1000}", "one line of 1 to 1000 characters");
     }
 
-    private static ObjectNode putRequest(String key, String value) {
-        return Json.of("key", EtcdCalls.bytes(key), "value", EtcdCalls.bytes(value));
-    }
-
     private static Step put(Entry entry) {
         entry.keys("key", "value");
-        ObjectNode request = putRequest(nonEmpty(entry.get("key")), entry.get("value").text());
+        String key = nonEmpty(entry.get("key"));
+        String value = entry.get("value").text();
         return run -> {
-            run.etcd().write("kv/put", request);
+            run.etcd().write(leader -> leader.put(key, value));
             run.awaitInformers();
         };
     }
@@ -99,20 +94,17 @@ final class EtcdSteps {
         String value = "x".repeat(VALUE_BYTES);
         for (int i = 0; i < MOST_PUTS; i++) {
             run.waits().requireNotStopped();
-            Answer answer = etcd.tryWrite("kv/put", putRequest(prefix + (i % keys + 1), value));
-            if (answer.text().contains("database space exceeded")) {
+            String key = prefix + (i % keys + 1);
+            if (!etcd.writeUnless(EtcdError.NO_SPACE, leader -> leader.put(key, value))) {
                 run.waits()
                         .until(
                                 Waits.LIMIT,
                                 () ->
-                                        etcd.tryWrite("maintenance/alarm", Trees.object())
-                                                        .json()
-                                                        .has("alarms")
+                                        etcd.leader().healthNow().isAlarm()
                                                 ? Optional.empty()
                                                 : Optional.of("etcd has raised no alarm"));
                 return;
             }
-            EtcdCalls.require(answer);
         }
         throw new UserException("etcd isn't full after " + MOST_PUTS + " writes; lower its quota");
     }
@@ -122,20 +114,7 @@ final class EtcdSteps {
         return run -> {
             // A cache that is behind the compaction would have to load everything again.
             run.awaitInformers();
-            Answer now = run.etcd().read(run.etcd().leader());
-            EtcdCalls.require(now);
-            Answer answer =
-                    run.etcd()
-                            .tryWrite(
-                                    "kv/compaction",
-                                    Json.of(
-                                            "revision",
-                                            Trees.text(now.json(), "header", "revision"),
-                                            "physical",
-                                            true));
-            if (!answer.text().contains("has been compacted")) {
-                EtcdCalls.require(answer);
-            }
+            var _ = run.etcd().writeUnless(EtcdError.COMPACTED, MemberReader::compact);
         };
     }
 
@@ -148,7 +127,7 @@ final class EtcdSteps {
                             "snapshot",
                             "save",
                             FileSteps.target(run, name).toString(),
-                            "--endpoints=" + run.etcd().leader().clientUrl(),
+                            "--endpoints=" + run.etcd().leader().member().clientUrl(),
                             "--dial-timeout=" + Load.stretch(Waits.LIMIT).toSeconds() + "s",
                             "--cacert=" + pki.certificate("etcd/ca"),
                             "--cert=" + pki.certificate("etcd/healthcheck-client"),
@@ -176,10 +155,7 @@ final class EtcdSteps {
             // etcd would refuse the change until its members have been connected for 5 s.
             members.forEach(member -> member.skipReconfigCheck(true));
             try {
-                run.etcd()
-                        .write(
-                                "cluster/member/add",
-                                Json.of("peerURLs", List.of(url), "isLearner", learner));
+                run.etcd().write(leader -> leader.addMember(url, learner));
             } finally {
                 members.forEach(member -> member.skipReconfigCheck(false));
             }
@@ -194,13 +170,11 @@ final class EtcdSteps {
         authEnabled = true;
         return run -> {
             EtcdCalls etcd = run.etcd();
-            etcd.write("auth/user/add", Json.of("name", "root", "password", password));
-            etcd.write("auth/role/add", Json.of("name", "root"));
-            etcd.write("auth/user/grant", Json.of("user", "root", "role", "root"));
-            etcd.write("auth/enable", Trees.object());
-            run.waits()
-                    .ifPossible(() ->
-                            etcd.running().stream().noneMatch(member -> etcd.read(member).ok()));
+            etcd.write(leader -> leader.addUser("root", password));
+            etcd.write(leader -> leader.addRole("root"));
+            etcd.write(leader -> leader.grantRole("root", "root"));
+            etcd.write(MemberReader::enableAuth);
+            run.waits().ifPossible(() -> etcd.running().stream().noneMatch(EtcdCalls::reads));
         };
     }
 }

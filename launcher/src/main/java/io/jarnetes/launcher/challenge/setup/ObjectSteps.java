@@ -15,7 +15,7 @@ import io.jarnetes.launcher.challenge.format.Folder;
 import io.jarnetes.launcher.challenge.format.Text;
 import io.jarnetes.launcher.challenge.goals.Check;
 import io.jarnetes.launcher.challenge.goals.Checks;
-import io.jarnetes.launcher.challenge.goals.ClusterApi;
+import io.jarnetes.launcher.challenge.goals.Kinds;
 import io.jarnetes.launcher.challenge.goals.ObjectRef;
 import io.jarnetes.launcher.cluster.LeaderLease;
 import io.jarnetes.launcher.text.UserException;
@@ -53,7 +53,7 @@ record ObjectSteps(Folder folder) {
                 run.waits().requireNotStopped();
                 try {
                     apply(run, manifest.manifest());
-                } catch (ApiException | ClusterApi.UnknownKind e) {
+                } catch (ApiException | UserException e) {
                     throw manifest.mistake(Sentence.of(e));
                 }
             }
@@ -61,19 +61,18 @@ record ObjectSteps(Folder folder) {
     }
 
     private static void apply(SetupRun run, ObjectNode object) {
-        Resource resource = run.call(api -> api.resource(object));
+        Resource resource = run.call(api -> Kinds.require(Kinds.nameOf(object), api));
         String namespace = Trees.namespace(object).isEmpty() ? "default" : Trees.namespace(object);
         String path = resource.path(namespace, Trees.name(object));
         // Without the annotation, the student's `kubectl apply` would warn, and remove no fields.
         setLastApplied(object, object);
         ObjectNode stored =
                 run.call(api ->
-                                api.client()
-                                        .patch(
-                                                path
-                                                        + "?fieldManager=kubectl&force=true&fieldValidation=Strict",
-                                                ApiClient.Patch.APPLY,
-                                                object))
+                                api.patch(
+                                        path
+                                                + "?fieldManager=kubectl&force=true&fieldValidation=Strict",
+                                        ApiClient.Patch.APPLY,
+                                        object))
                         .tree();
         run.baseline().applied(stored);
         awaitController(run, path, stored);
@@ -93,16 +92,15 @@ record ObjectSteps(Folder folder) {
                     .mistake("patch can't change status, which the controllers write");
         }
         return run -> {
-            String path = run.call(api -> api.path(object));
+            String path = run.call(api -> object.path(Kinds.require(object.kind(), api)));
             ObjectNode patch = withLastApplied(merge, get(run, path));
             ObjectNode stored =
                     run.call(api ->
-                                    api.client()
-                                            .patch(
-                                                    path
-                                                            + "?fieldManager=kubectl-patch&fieldValidation=Strict",
-                                                    ApiClient.Patch.MERGE,
-                                                    patch))
+                                    api.patch(
+                                            path
+                                                    + "?fieldManager=kubectl-patch&fieldValidation=Strict",
+                                            ApiClient.Patch.MERGE,
+                                            patch))
                             .tree();
             awaitController(run, path, stored);
             awaitEffect(run, path);
@@ -127,10 +125,8 @@ record ObjectSteps(Folder folder) {
     private static Step delete(Entry entry) {
         ObjectRef object = ObjectRef.parse(entry.keys("object", "namespace"));
         return run -> {
-            String path = run.call(api -> api.path(object));
-            var _ =
-                    run.call(api ->
-                            api.client().delete(path, Json.of("propagationPolicy", "Background")));
+            String path = run.call(api -> object.path(Kinds.require(object.kind(), api)));
+            var _ = run.call(api -> api.delete(path, Json.of("propagationPolicy", "Background")));
             awaitEffect(run, path);
         };
     }
@@ -147,7 +143,7 @@ record ObjectSteps(Folder folder) {
     }
 
     private static ObjectNode get(SetupRun run, String path) {
-        return run.call(api -> api.client().get(path));
+        return run.call(api -> api.get(path));
     }
 
     /** A CRD and a quota have no effect until their status is written. */

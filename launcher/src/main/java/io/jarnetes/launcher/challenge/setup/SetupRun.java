@@ -2,30 +2,25 @@ package io.jarnetes.launcher.challenge.setup;
 
 import io.jarnetes.base.Load;
 import io.jarnetes.base.probe.MemberState;
+import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.launcher.challenge.goals.Baseline;
-import io.jarnetes.launcher.challenge.goals.ClusterApi;
 import io.jarnetes.launcher.cluster.Activities;
 import io.jarnetes.launcher.directory.MemberSlot;
 import io.jarnetes.launcher.network.ApiProbe;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.observe.Observer;
+import io.jarnetes.launcher.observe.UpstreamTexts;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
-import io.jarnetes.text.pem.TlsException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** What the steps of one set-up share: connections, and the ways to wait for the components. */
 final class SetupRun implements AutoCloseable {
-    /** Refusals that end when a controller or an election has finished. */
-    private static final Pattern TEMPORARY =
-            Pattern.compile(
-                    "serviceaccount \"default\" not found|status unknown for quota|not yet ready|etcdserver: (leader changed|no leader|request timed out)");
 
     private final Stage stage;
     private final Baseline baseline;
@@ -33,7 +28,7 @@ final class SetupRun implements AutoCloseable {
     private final EtcdCalls etcd;
     private final Activities activities;
     private final Map<String, String> encryptionKeys = new HashMap<>();
-    private @Nullable ClusterApi api;
+    private @Nullable Observer api;
 
     SetupRun(Stage stage, Baseline baseline) {
         this.stage = stage;
@@ -65,11 +60,11 @@ final class SetupRun implements AutoCloseable {
     }
 
     /** Sends requests as the administrator, and repeats them after temporary errors. */
-    <T> T call(Function<ClusterApi, T> requests) {
+    <T> T call(Function<ApiClient, T> requests) {
         if (api == null) {
-            api = ClusterApi.open(stage.dir(), Load.stretch(Waits.LIMIT));
+            api = Observer.of(stage.dir(), Load.stretch(Waits.LIMIT));
         }
-        ClusterApi open = api;
+        ApiClient open = api.api().client();
         etcd.expectWrites();
         ProgressTimeout timeout = new ProgressTimeout(Waits.LIMIT);
         while (true) {
@@ -88,7 +83,7 @@ final class SetupRun implements AutoCloseable {
 
     private static boolean isTemporary(ApiException e) {
         return Set.of(0, 429, 503, 504).contains(e.code())
-                || TEMPORARY.matcher(String.valueOf(e.getMessage())).find();
+                || UpstreamTexts.isTemporary(String.valueOf(e.getMessage()));
     }
 
     /** Waits until admission, controllers, scheduler and nodes have seen all writes. */
@@ -132,12 +127,8 @@ final class SetupRun implements AutoCloseable {
 
     /** A server that refuses us, or whose certificate we refuse, has come as far as it can. */
     private boolean hasBootstrapped() {
-        try (ApiProbe probe =
-                ApiProbe.administrator(stage.lines().apiserverUrl(), stage.pki(), Waits.LIMIT)) {
-            return probe.ask(ApiProbe.READY).code() < 500;
-        } catch (UserException | TlsException | IllegalStateException e) {
-            // A step has damaged the administrator's own certificates.
-            return true;
+        try (Observer observer = Observer.of(stage.dir(), Waits.LIMIT)) {
+            return observer.get(ApiProbe.READY).code() < 500;
         }
     }
 

@@ -5,7 +5,6 @@ import io.jarnetes.launcher.timeout.ProgressTimeout;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -14,7 +13,7 @@ record Waits(CompletableFuture<Void> stop) {
     static final Duration LIMIT = Duration.ofSeconds(30);
     static final Duration SHORT_LIMIT = Duration.ofSeconds(10);
 
-    private static final long POLL_NANOS = 25_000_000;
+    private static final Duration POLL = Duration.ofMillis(25);
 
     /** Waits until there is no obstacle, and fails with the last one if time runs out. */
     void until(Duration limit, Supplier<Optional<String>> obstacle) {
@@ -30,19 +29,14 @@ record Waits(CompletableFuture<Void> stop) {
 
     /** Waits for an effect that earlier damage may prevent, so a time-out isn't an error. */
     void ifPossible(BooleanSupplier done) {
-        ProgressTimeout timeout = new ProgressTimeout(SHORT_LIMIT);
-        while (!done.getAsBoolean()) {
-            if (!pause(timeout)) {
-                return;
-            }
-        }
+        new ProgressTimeout(SHORT_LIMIT).await(POLL, () -> done.getAsBoolean() || stop.isDone());
+        requireNotStopped();
     }
 
     /** Pauses between two tries; returns false if time has run out. */
     boolean pause(ProgressTimeout timeout) {
         requireNotStopped();
-        LockSupport.parkNanos(POLL_NANOS);
-        return !timeout.exhausted();
+        return timeout.pause(POLL);
     }
 
     void requireNotStopped() {

@@ -1,18 +1,22 @@
 package io.jarnetes.etcd.ctl.client;
 
 import io.jarnetes.etcd.ctl.rpc.RpcException;
+import io.jarnetes.etcd.rpc.wire.Code;
 
 /** A call failed; the message is that of upstream's client. */
 public final class ClientException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private ClientException(String message) {
-        super(message, null, false, false);
+    private final boolean unavailable;
+
+    private ClientException(RpcException failure) {
+        super(text(failure), null, false, false);
+        unavailable = failure.code() == Code.UNAVAILABLE;
     }
 
     /** Translates the failure of a call. */
     public static ClientException of(RpcException failure) {
-        return new ClientException(text(failure));
+        return new ClientException(failure);
     }
 
     /**
@@ -33,6 +37,11 @@ public final class ClientException extends RuntimeException {
     /** Whether an error's text says that etcd's authentication has refused the caller. */
     public static boolean isDenial(String text) {
         return text.contains("permission denied") || text.contains("user name");
+    }
+
+    /** Whether the member or its leader was missing, so that a later call may succeed. */
+    public boolean isUnavailable() {
+        return unavailable;
     }
 
     /** The text of upstream's client. */

@@ -1,6 +1,7 @@
 package io.jarnetes.etcd.ctl.etcdctl;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Empty;
 import com.google.protobuf.MessageLite;
 import io.jarnetes.etcd.ctl.client.Client;
 import io.jarnetes.etcd.ctl.client.ClientConfig;
@@ -11,13 +12,19 @@ import io.jarnetes.etcd.ctl.etcdctl.session.KeyRange;
 import io.jarnetes.etcd.ctl.etcdctl.session.Methods;
 import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.etcd.ctl.text.Bytes;
+import io.jarnetes.etcd.proto.etcdserverpb.AuthEnableRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.AuthRoleAddRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthStatusRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.AuthUserAddRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.AuthUserGrantRoleRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthenticateRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthenticateResponse;
+import io.jarnetes.etcd.proto.etcdserverpb.CompactionRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.Compare;
 import io.jarnetes.etcd.proto.etcdserverpb.DeleteRangeRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.HashKVRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.HashKVResponse;
+import io.jarnetes.etcd.proto.etcdserverpb.MemberAddRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.MemberListRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.MoveLeaderRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.PutRequest;
@@ -260,6 +267,49 @@ public final class MemberReader implements AutoCloseable {
     /** Asks this member, which must be the leader, to hand over to another. */
     public void moveLeader(long target) {
         call(Methods.moveLeader(), MoveLeaderRequest.newBuilder().setTargetID(target).build());
+    }
+
+    public void put(String key, String value) {
+        write(
+                "KV/Put",
+                PutRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8(key))
+                        .setValue(ByteString.copyFromUtf8(value)));
+    }
+
+    /** Drops all history, and waits until it has left the database. */
+    public void compact() {
+        long revision = status().revision();
+        write("KV/Compact", CompactionRequest.newBuilder().setRevision(revision).setPhysical(true));
+    }
+
+    public void addMember(String peerUrl, boolean learner) {
+        write(
+                "Cluster/MemberAdd",
+                MemberAddRequest.newBuilder().addPeerURLs(peerUrl).setIsLearner(learner));
+    }
+
+    public void addUser(String name, String password) {
+        write("Auth/UserAdd", AuthUserAddRequest.newBuilder().setName(name).setPassword(password));
+    }
+
+    public void addRole(String name) {
+        write("Auth/RoleAdd", AuthRoleAddRequest.newBuilder().setName(name));
+    }
+
+    public void grantRole(String user, String role) {
+        write(
+                "Auth/UserGrantRole",
+                AuthUserGrantRoleRequest.newBuilder().setUser(user).setRole(role));
+    }
+
+    public void enableAuth() {
+        write("Auth/AuthEnable", AuthEnableRequest.newBuilder());
+    }
+
+    /** Makes a call that isn't repeated after a failure, and ignores its response. */
+    private void write(String method, MessageLite.Builder request) {
+        call(Method.write(method, Empty.parser()), request.build());
     }
 
     private <R> R call(Method<R> method, MessageLite request) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.base.probe.ChallengeProbe;
+import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.launcher.Commands;
 import io.jarnetes.launcher.challenge.files.ChallengeFiles;
@@ -13,13 +14,14 @@ import io.jarnetes.launcher.challenge.format.Folder;
 import io.jarnetes.launcher.challenge.format.Text;
 import io.jarnetes.launcher.challenge.goals.Baseline;
 import io.jarnetes.launcher.challenge.goals.Checks;
-import io.jarnetes.launcher.challenge.goals.ClusterApi;
 import io.jarnetes.launcher.challenge.goals.Goals;
+import io.jarnetes.launcher.challenge.goals.Kinds;
 import io.jarnetes.launcher.challenge.goals.Launch;
 import io.jarnetes.launcher.cli.Programs;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.keys.ClusterPki;
 import io.jarnetes.launcher.manifests.Manifests;
+import io.jarnetes.launcher.observe.Observer;
 import io.jarnetes.pki.Profiles;
 import io.jarnetes.tests.support.Checkout;
 import io.jarnetes.tests.support.Eventually;
@@ -100,15 +102,15 @@ class ChecksTest {
                                 "objects.yaml",
                                 "objects.yaml",
                                 Files.readString(DATA.resolve("objects.yaml"))));
-        try (ClusterApi api = ClusterApi.open(dir, Duration.ofMinutes(1))) {
+        try (Observer observer = Observer.of(dir, Duration.ofMinutes(1))) {
+            ApiClient api = observer.api().client();
             for (Entry each : objects.manifests(objects.yaml("c.yaml"))) {
                 Eventually.until(
                         each.where(),
                         () -> {
                             baseline.applied(
-                                    api.client()
-                                            .create(
-                                                    api.resource(each.object()),
+                                    api.create(
+                                                    Kinds.require(Kinds.nameOf(each.object()), api),
                                                     "default",
                                                     each.object())
                                             .tree());
