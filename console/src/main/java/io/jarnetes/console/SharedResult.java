@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The result of slow work that is done only when a tab asks, and once for all tabs. */
-final class SharedResult<T> {
+public final class SharedResult<T> {
 
     private static final long FRESH_NANOS = Duration.ofSeconds(2).toNanos();
 
@@ -18,12 +18,12 @@ final class SharedResult<T> {
     /**
      * @param nanos a monotonic clock
      */
-    SharedResult(Supplier<T> work, LongSupplier nanos) {
+    public SharedResult(Supplier<T> work, LongSupplier nanos) {
         this.work = work;
         this.nanos = nanos;
     }
 
-    synchronized T get() {
+    public synchronized T get() {
         if (last == null || nanos.getAsLong() - staleAtNanos >= 0) {
             last = work.get();
             staleAtNanos = nanos.getAsLong() + FRESH_NANOS;

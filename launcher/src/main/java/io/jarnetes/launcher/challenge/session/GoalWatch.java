@@ -1,7 +1,7 @@
 package io.jarnetes.launcher.challenge.session;
 
 import io.jarnetes.base.Load;
-import io.jarnetes.console.Verdict;
+import io.jarnetes.launcher.challenge.goals.Verdict;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

@@ -2,7 +2,6 @@ package io.jarnetes.launcher.challenge.session;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.output.Terminal;
-import io.jarnetes.console.Verdict;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.launcher.challenge.Attempt;
 import io.jarnetes.launcher.challenge.Catalog;
@@ -10,6 +9,7 @@ import io.jarnetes.launcher.challenge.Challenge;
 import io.jarnetes.launcher.challenge.files.ChallengeContainer;
 import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.challenge.format.Text;
+import io.jarnetes.launcher.challenge.goals.Verdict;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.ShellSyntax;

@@ -1,12 +1,12 @@
 package io.jarnetes.launcher.challenge.session;
 
 import io.jarnetes.base.Invocation;
-import io.jarnetes.console.Verdict;
 import io.jarnetes.console.lessons.Language;
 import io.jarnetes.inspect.registry.Printable;
 import io.jarnetes.launcher.challenge.Challenge;
 import io.jarnetes.launcher.challenge.format.Folder;
 import io.jarnetes.launcher.challenge.format.Script;
+import io.jarnetes.launcher.challenge.goals.Verdict;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
 import io.jarnetes.os.Folders;

@@ -2,7 +2,7 @@ package io.jarnetes.launcher.challenge.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.console.Verdict;
+import io.jarnetes.launcher.challenge.goals.Verdict;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;

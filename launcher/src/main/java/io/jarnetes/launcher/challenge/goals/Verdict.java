@@ -1,4 +1,4 @@
-package io.jarnetes.console;
+package io.jarnetes.launcher.challenge.goals;
 
 import io.jarnetes.base.probe.ChallengeProbe;
 import io.jarnetes.console.lessons.Language;

@@ -1,14 +1,16 @@
-package io.jarnetes.console;
+package io.jarnetes.launcher.challenge.running;
 
 import io.jarnetes.base.probe.ChallengeProbe;
 import io.jarnetes.base.probe.ChallengeProbe.Goal;
 import io.jarnetes.base.probe.ChallengeProbe.Task;
+import io.jarnetes.console.SharedResult;
 import io.jarnetes.console.http.Call;
 import io.jarnetes.console.http.ConsoleException;
 import io.jarnetes.console.http.Feature;
 import io.jarnetes.console.http.Routes;
 import io.jarnetes.console.lessons.Language;
 import io.jarnetes.console.lessons.PageTree;
+import io.jarnetes.launcher.challenge.goals.Verdict;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
