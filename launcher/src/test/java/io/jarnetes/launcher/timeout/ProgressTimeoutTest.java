@@ -31,6 +31,12 @@ class ProgressTimeoutTest {
     }
 
     @Test
+    void pollingEndsWithTheConditionOrTheLimit() {
+        assertThat(timeout.await(Duration.ZERO, () -> ++seconds == 3)).isTrue();
+        assertThat(timeout.await(Duration.ZERO, () -> ++seconds == 100)).isFalse();
+    }
+
+    @Test
     void aBusyMachineGetsMore() {
         slowdown = 8;
         assertThat(secondsUntilExhausted()).isEqualTo(80);
