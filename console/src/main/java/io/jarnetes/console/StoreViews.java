@@ -1,6 +1,5 @@
 package io.jarnetes.console;
 
-import io.jarnetes.base.probe.ChallengeProbe;
 import io.jarnetes.console.http.Feature;
 import io.jarnetes.console.http.Feed;
 import io.jarnetes.console.http.Routes;
@@ -18,6 +17,7 @@ import io.jarnetes.inspect.salvage.ReportText;
 import io.jarnetes.inspect.salvage.SalvagedStore;
 import io.jarnetes.inspect.writes.Describer;
 import io.jarnetes.inspect.writes.Requests;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -29,30 +29,16 @@ public final class StoreViews implements Feature {
     private final Mirror mirror;
     private final Describer describer;
     private final Follower follower;
-    private final @Nullable ChallengeProbe challenge;
+    private final Map<String, String> moreInfo;
 
     /**
-     * @param salvage the report of {@code --salvage}; empty without that flag
-     * @param challenge the command that continues the cluster's challenge; empty if it has none
+     * Starts to read the store, in the background.
+     *
+     * @param moreInfo the fields of {@code /api/info} that belong to the caller's own views
      */
-    record Info(
-            Map<String, String> source,
-            boolean readOnly,
-            String command,
-            List<String> salvage,
-            String challenge) {}
-
-    /** Starts to read the store, in the background. */
-    public StoreViews(Source source, ConsoleConfig config, Requests requests) {
-        this(source, config, requests, null);
-    }
-
     public StoreViews(
-            Source source,
-            ConsoleConfig config,
-            Requests requests,
-            @Nullable ChallengeProbe challenge) {
-        this.challenge = challenge;
+            Source source, ConsoleConfig config, Requests requests, Map<String, String> moreInfo) {
+        this.moreInfo = moreInfo;
         this.source = source;
         this.config = config;
         mirror = new Mirror(requests);
@@ -62,15 +48,16 @@ public final class StoreViews implements Feature {
 
     @Override
     public void addTo(Routes routes) {
-        Info info =
-                new Info(
-                        Map.of("kind", source.kind(), "name", source.name()),
-                        config.readOnly(),
-                        config.command(),
-                        source.store() instanceof SalvagedStore salvaged
-                                ? ReportText.of(salvaged)
-                                : List.of(),
-                        challenge == null ? "" : challenge.task().start());
+        Map<String, Object> info = new LinkedHashMap<>();
+        info.put("source", Map.of("kind", source.kind(), "name", source.name()));
+        info.put("readOnly", config.readOnly());
+        info.put("command", config.command());
+        info.put(
+                "salvage",
+                source.store() instanceof SalvagedStore salvaged
+                        ? ReportText.of(salvaged)
+                        : List.of());
+        info.putAll(moreInfo);
         routes.get("/api/info", _ -> info);
         routes.get("/api/state", _ -> mirror.state());
         routes.events("state", StateFeed::new);

@@ -20,6 +20,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,7 +52,7 @@ final class Tab implements AutoCloseable {
         return new Tab(
                 readOnly,
                 new ConsoleLog(System.err, "console"),
-                config -> new StoreViews(source, config, Requests.NONE));
+                config -> new StoreViews(source, config, Requests.NONE, Map.of()));
     }
 
     /**

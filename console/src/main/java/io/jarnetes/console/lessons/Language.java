@@ -1,6 +1,5 @@
 package io.jarnetes.console.lessons;
 
-import io.jarnetes.base.probe.ChallengeProbe;
 import io.jarnetes.console.http.ConsoleException;
 import io.jarnetes.console.http.ConsoleException.Code;
 
@@ -28,10 +27,6 @@ public enum Language {
 
     public String choose(String english, String chinese) {
         return this == CHINESE ? chinese : english;
-    }
-
-    public String choose(ChallengeProbe.Words words) {
-        return choose(words.english(), words.chinese());
     }
 
     public static Language of(String tag) {

@@ -34,7 +34,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Turns the Markdown of a lesson or a challenge into the tree that the page shows. */
+/** Turns the Markdown of a lesson or another text into the tree that the page shows. */
 public final class PageTree {
     private static final Pattern DETAILS = Pattern.compile("<details>\\s*<summary>(.*)</summary>");
     private static final Pattern LESSON =

@@ -24,9 +24,7 @@ import java.util.stream.IntStream;
  */
 public record Challenge(
         Folder folder,
-        String topic,
-        int level,
-        Text title,
+        Summary summary,
         Text task,
         List<Text> hints,
         Text solution,
@@ -43,9 +41,7 @@ public record Challenge(
         ClusterSpec cluster = ClusterSpec.parse(root.orEmpty("cluster"));
         return new Challenge(
                 folder,
-                summary.topic(),
-                summary.level(),
-                summary.title(),
+                summary,
                 Page.both(folder, "task.md", Page::body),
                 readHints(folder),
                 Page.both(folder, "solution.md", Page::text),

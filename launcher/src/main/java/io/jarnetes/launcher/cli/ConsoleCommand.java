@@ -17,6 +17,7 @@ import io.jarnetes.etcd.ctl.client.ClientConfig;
 import io.jarnetes.inspect.backup.Backup;
 import io.jarnetes.inspect.writes.Requests;
 import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.challenge.running.ChallengeView;
 import io.jarnetes.launcher.cluster.EtcdAccess;
 import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.UserException;
@@ -24,6 +25,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -106,7 +108,7 @@ public final class ConsoleCommand extends OwnCommand {
     static List<Feature> features(Source store, @Nullable ClientConfig etcd, ConsoleConfig config) {
         return List.of(
                 new ClusterViews(etcd, store.values(), null, config),
-                new StoreViews(store, config, Requests.NONE));
+                new StoreViews(store, config, Requests.NONE, Map.of(ChallengeView.INFO, "")));
     }
 
     private void serve(

@@ -223,9 +223,12 @@ public final class UpConsole implements Extension {
         List<Feature> views = new ArrayList<>();
         views.add(cluster);
         views.add(new Findings(() -> diagnosis.apply(dir), System::nanoTime));
-        views.add(new StoreViews(source, config, cluster.requests(), challenge));
+        String start = challenge == null ? "" : challenge.startCommand();
+        views.add(
+                new StoreViews(
+                        source, config, cluster.requests(), Map.of(ChallengeView.INFO, start)));
         if (challenge != null) {
-            views.add(new ChallengeView(challenge, System::nanoTime));
+            views.add(challenge.view());
         }
         return views;
     }

@@ -52,7 +52,11 @@ class CatalogTest {
         Challenge challenge = Challenge.read(Catalog.resolve(name));
         assertThat(challenge.wrongRepairs()).isNotEmpty();
         List<Text> texts =
-                new ArrayList<>(List.of(challenge.title(), challenge.task(), challenge.solution()));
+                new ArrayList<>(
+                        List.of(
+                                challenge.summary().title(),
+                                challenge.task(),
+                                challenge.solution()));
         texts.addAll(challenge.hints());
         texts.addAll(challenge.goals().texts());
         for (Text text : texts) {

@@ -58,7 +58,7 @@ class ChallengeTest {
     @Test
     void englishStandsInForAMissingTranslation() {
         Challenge challenge = read();
-        assertThat(challenge.title()).isEqualTo(new Text("Shop", "商店"));
+        assertThat(challenge.summary().title()).isEqualTo(new Text("Shop", "商店"));
         assertThat(challenge.task()).isEqualTo(new Text("Nobody comes.", "沒有客人。"));
         assertThat(challenge.hints())
                 .containsExactly(
@@ -103,7 +103,7 @@ class ChallengeTest {
                 .replace("hints.md", "Look.", "a\bb")
                 .replace("challenge.yaml", "The shop is open.", "\"\\e[1A\\nmet\"");
         Challenge challenge = read();
-        assertThat(challenge.title().english()).isEqualTo("\\u001b[2J\\u009b");
+        assertThat(challenge.summary().title().english()).isEqualTo("\\u001b[2J\\u009b");
         assertThat(challenge.hints().getFirst().chinese()).isEqualTo("a\\u0008b");
         assertThat(challenge.goals().texts().getFirst().english()).isEqualTo("\\u001b[1A met");
     }
@@ -121,7 +121,7 @@ class ChallengeTest {
         Challenge saved = Challenge.read(Catalog.resolve(path + "/./"));
         Challenge plain = read();
         assertThat(saved.name()).isEqualTo("my shop");
-        assertThat(saved.title()).isEqualTo(plain.title());
+        assertThat(saved.summary().title()).isEqualTo(plain.summary().title());
         assertThat(saved.hints()).isEqualTo(plain.hints());
         assertThat(saved.repair().getFirst().commands())
                 .isEqualTo(plain.repair().getFirst().commands());

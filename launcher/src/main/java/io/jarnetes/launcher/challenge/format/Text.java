@@ -1,6 +1,5 @@
 package io.jarnetes.launcher.challenge.format;
 
-import io.jarnetes.base.probe.ChallengeProbe;
 import io.jarnetes.console.lessons.Language;
 import io.jarnetes.inspect.registry.Printable;
 
@@ -24,10 +23,6 @@ public record Text(String english, String chinese) {
             throw entry.mistake(entry.key() + " is empty");
         }
         return text;
-    }
-
-    public ChallengeProbe.Words words() {
-        return new ChallengeProbe.Words(english, chinese);
     }
 
     public String in(Language language) {

@@ -1,6 +1,5 @@
 package io.jarnetes.launcher.challenge.goals;
 
-import io.jarnetes.base.probe.ChallengeProbe;
 import io.jarnetes.launcher.challenge.format.Entry;
 import io.jarnetes.launcher.challenge.format.Folder;
 import io.jarnetes.launcher.challenge.format.Text;
@@ -58,14 +57,11 @@ public final class Goals {
     }
 
     /** Judges all goals in parallel, on the cluster that runs on a data directory. */
-    public List<ChallengeProbe.Goal> evaluate(Path dir) {
-        List<ChallengeProbe.Goal> results = new ArrayList<>();
+    public List<Outcome> evaluate(Path dir) {
+        List<Outcome> results = new ArrayList<>();
         for (Optional<Text> reason : Inspection.judge(dir, Baseline.read(dir), goals)) {
-            results.add(
-                    new ChallengeProbe.Goal(
-                            goals.get(results.size()).text().words(),
-                            reason.isEmpty(),
-                            reason.map(Text::words).orElse(ChallengeProbe.Words.NONE)));
+            Text text = goals.get(results.size()).text();
+            results.add(new Outcome(text, reason.isEmpty(), reason.orElse(new Text("", ""))));
         }
         return results;
     }

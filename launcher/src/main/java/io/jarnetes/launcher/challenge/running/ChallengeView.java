@@ -1,8 +1,5 @@
 package io.jarnetes.launcher.challenge.running;
 
-import io.jarnetes.base.probe.ChallengeProbe;
-import io.jarnetes.base.probe.ChallengeProbe.Goal;
-import io.jarnetes.base.probe.ChallengeProbe.Task;
 import io.jarnetes.console.SharedResult;
 import io.jarnetes.console.http.Call;
 import io.jarnetes.console.http.ConsoleException;
@@ -10,7 +7,13 @@ import io.jarnetes.console.http.Feature;
 import io.jarnetes.console.http.Routes;
 import io.jarnetes.console.lessons.Language;
 import io.jarnetes.console.lessons.PageTree;
-import io.jarnetes.launcher.challenge.goals.Verdict;
+import io.jarnetes.launcher.challenge.Attempt;
+import io.jarnetes.launcher.challenge.Challenge;
+import io.jarnetes.launcher.challenge.goals.Outcome;
+import io.jarnetes.launcher.text.CommandName;
+import io.jarnetes.launcher.text.ShellSyntax;
+import io.jarnetes.launcher.up.ReadyText;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
@@ -18,19 +21,28 @@ import java.util.function.Supplier;
 
 /**
  * The view Challenge. The goals have their own route, so that the task and the hints never wait for
- * a broken cluster.
+ * a broken cluster. It offers neither the solution nor a hint that the student hasn't asked for.
  */
 public final class ChallengeView implements Feature {
 
-    private final ChallengeProbe challenge;
-    private final SharedResult<List<Goal>> goals;
+    /** The field of {@code /api/info} that shows the view: the start command, or else empty. */
+    public static final String INFO = "challenge";
+
+    private final Challenge challenge;
+    private final Attempt attempt;
+    private final SharedResult<List<Outcome>> goals;
 
     /**
      * @param nanos a monotonic clock
      */
-    public ChallengeView(ChallengeProbe challenge, LongSupplier nanos) {
+    ChallengeView(
+            Challenge challenge,
+            Attempt attempt,
+            Supplier<List<Outcome>> check,
+            LongSupplier nanos) {
         this.challenge = challenge;
-        this.goals = new SharedResult<>(challenge::goals, nanos);
+        this.attempt = attempt;
+        this.goals = new SharedResult<>(check, nanos);
     }
 
     @Override
@@ -41,34 +53,42 @@ public final class ChallengeView implements Feature {
     }
 
     private Map<String, Object> task(Language language) {
-        Task task = ask(challenge::task);
         return Map.of(
-                "title", language.choose(task.title()),
-                "story", PageTree.ofForeign(language.choose(task.story())),
+                "title", challenge.summary().title().in(language),
+                "story", PageTree.ofForeign(challenge.task().in(language)),
                 "hints",
-                        task.hints().stream()
-                                .map(hint -> PageTree.ofForeign(language.choose(hint)))
+                        challenge.hints().stream()
+                                .limit(attempt.hintsShown())
+                                .map(hint -> PageTree.ofForeign(hint.in(language)))
                                 .toList(),
-                "hintCount", task.hintCount(),
-                "connect", task.connect(),
-                "solution", task.solution());
+                "hintCount", challenge.hints().size(),
+                "connect", ReadyText.setVariables(attempt.dir(), ShellSyntax.current(), name()),
+                "solution", command("solution", attempt.dir()));
+    }
+
+    static String command(String verb, Path dir) {
+        ShellSyntax syntax = ShellSyntax.current();
+        return "%s challenge %s --data-dir %s"
+                .formatted(name().fromAnyFolder(syntax), verb, syntax.quoted(dir));
+    }
+
+    private static CommandName name() {
+        return CommandName.of(System.getenv());
     }
 
     private Map<String, Object> goals(Language language) {
-        return Map.of(
-                "goals", ask(goals::get).stream().map(goal -> Verdict.of(goal, language)).toList());
+        return Map.of("goals", ask(goals::get).stream().map(goal -> goal.in(language)).toList());
     }
 
     /**
      * The tab names the hint, so that a repeated request or a second tab reveals no further one.
      */
     private Map<String, Object> reveal(Call call) {
-        Task task = ask(challenge::task);
         call.required("number");
-        int next = Math.min(task.hints().size() + 1, task.hintCount());
+        int next = Math.min(attempt.hintsShown() + 1, challenge.hints().size());
         int number = (int) call.number("number", 0, 1, next);
         return ask(() -> {
-            challenge.revealHints(number);
+            attempt.recordHints(number);
             return Map.of();
         });
     }

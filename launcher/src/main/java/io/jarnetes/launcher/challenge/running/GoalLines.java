@@ -1,7 +1,7 @@
 package io.jarnetes.launcher.challenge.running;
 
-import io.jarnetes.base.probe.ChallengeProbe.Goal;
-import io.jarnetes.base.probe.ChallengeProbe.Words;
+import io.jarnetes.launcher.challenge.format.Text;
+import io.jarnetes.launcher.challenge.goals.Outcome;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -14,27 +14,27 @@ public final class GoalLines {
 
     private GoalLines() {}
 
-    public static String write(List<Goal> goals) {
+    public static String write(List<Outcome> goals) {
         return goals.stream()
                 .map(goal -> goal.met() + fields(goal.text()) + fields(goal.reason()) + "\n")
                 .collect(Collectors.joining());
     }
 
-    private static String fields(Words words) {
+    private static String fields(Text words) {
         return Stream.of(words.english(), words.chinese())
                 .map(text -> "\t" + text.strip().replaceAll("\\s+", " "))
                 .collect(Collectors.joining());
     }
 
-    public static List<Goal> read(String text) {
+    public static List<Outcome> read(String text) {
         return text.lines().map(GoalLines::goal).toList();
     }
 
-    private static Goal goal(String line) {
+    private static Outcome goal(String line) {
         String[] fields = line.split("\t", -1);
-        return new Goal(
-                new Words(fields[1], fields[2]),
+        return new Outcome(
+                new Text(fields[1], fields[2]),
                 Boolean.parseBoolean(fields[0]),
-                new Words(fields[3], fields[4]));
+                new Text(fields[3], fields[4]));
     }
 }

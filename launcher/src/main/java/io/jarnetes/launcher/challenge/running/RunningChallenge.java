@@ -1,27 +1,24 @@
 package io.jarnetes.launcher.challenge.running;
 
 import io.jarnetes.base.output.Sentence;
-import io.jarnetes.base.probe.ChallengeProbe;
-import io.jarnetes.base.probe.ChallengeProbe.Goal;
+import io.jarnetes.console.http.Feature;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.challenge.Attempt;
 import io.jarnetes.launcher.challenge.Challenge;
 import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.challenge.format.Folder;
-import io.jarnetes.launcher.challenge.format.Text;
 import io.jarnetes.launcher.challenge.goals.Launch;
+import io.jarnetes.launcher.challenge.goals.Outcome;
 import io.jarnetes.launcher.challenge.setup.Stage;
 import io.jarnetes.launcher.cluster.Activities;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.Controls;
 import io.jarnetes.launcher.directory.DataDirectory;
-import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.up.ClusterParts;
 import io.jarnetes.launcher.up.Extension;
 import io.jarnetes.launcher.up.FirstWrites;
-import io.jarnetes.launcher.up.ReadyText;
 import io.jarnetes.launcher.up.ReadyWait;
 import io.jarnetes.launcher.up.RunningCluster;
 import java.io.IOException;
@@ -36,7 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** A challenge inside {@code up}: its set-up, and its checks for the console and for commands. */
-public final class RunningChallenge implements ChallengeProbe, Extension {
+public final class RunningChallenge implements Extension {
 
     public static final String CHECK = "check";
     public static final String AWAIT_REST = "await-rest";
@@ -73,7 +70,7 @@ public final class RunningChallenge implements ChallengeProbe, Extension {
                 () -> GoalLines.write(goals()),
                 AWAIT_REST,
                 () -> {
-                    awaitRest();
+                    restWait.run();
                     return "";
                 });
     }
@@ -156,49 +153,33 @@ public final class RunningChallenge implements ChallengeProbe, Extension {
 
     private String introduction() {
         return "this is the challenge %s, which is broken on purpose; `%s` shows the task"
-                .formatted(challenge.name(), command("start"));
+                .formatted(challenge.name(), startCommand());
     }
 
-    @Override
-    public Task task() {
-        return new Task(
-                challenge.title().words(),
-                challenge.task().words(),
-                challenge.hints().stream().limit(attempt.hintsShown()).map(Text::words).toList(),
-                challenge.hints().size(),
-                ReadyText.setVariables(dir, ShellSyntax.current(), name()),
-                command("solution"),
-                command("start"));
+    /** The view for the console. */
+    public Feature view() {
+        return new ChallengeView(challenge, attempt, this::goals, System::nanoTime);
     }
 
-    private String command(String verb) {
-        ShellSyntax syntax = ShellSyntax.current();
-        return "%s challenge %s --data-dir %s"
-                .formatted(name().fromAnyFolder(syntax), verb, syntax.quoted(dir));
+    /** The command that continues after a stop, and prints the console's address. */
+    public String startCommand() {
+        return ChallengeView.command("start", dir);
     }
 
-    private static CommandName name() {
-        return CommandName.of(System.getenv());
-    }
-
-    @Override
-    public List<Goal> goals() {
+    /** Checks the cluster, and records a success. May take seconds. */
+    private List<Outcome> goals() {
         // Until then, the set-up is unfinished, or a fault may not have shown again.
         if (!Files.exists(DataDirectory.envFile(dir))) {
             return List.of();
         }
-        List<Goal> goals = challenge.goals().evaluate(dir);
-        if (goals.stream().allMatch(Goal::met)) {
+        List<Outcome> goals = challenge.goals().evaluate(dir);
+        if (goals.stream().allMatch(Outcome::met)) {
             attempt.recordSolved();
         }
         return goals;
     }
 
-    @Override
-    public void awaitRest() {
-        restWait.run();
-    }
-
+    /** Waits until the cluster has reacted to all changes, as far as its damage allows. */
     private static void awaitRest(Stage stage, ReadyWait ready, Instant launched) {
         stage.staticPods().awaitEdits();
         Activities work = new Activities(stage.running(), WORK_LIMIT);
@@ -209,10 +190,5 @@ public final class RunningChallenge implements ChallengeProbe, Extension {
             // A cluster that is broken on purpose may never come to rest. Its goals say what is
             // wrong.
         }
-    }
-
-    @Override
-    public void revealHints(int count) {
-        attempt.recordHints(count);
     }
 }

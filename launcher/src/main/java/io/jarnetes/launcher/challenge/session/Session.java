@@ -2,15 +2,14 @@ package io.jarnetes.launcher.challenge.session;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.output.Sentence;
-import io.jarnetes.base.probe.ChallengeProbe;
 import io.jarnetes.console.lessons.Language;
 import io.jarnetes.launcher.challenge.Attempt;
 import io.jarnetes.launcher.challenge.Challenge;
-import io.jarnetes.launcher.challenge.Summary;
 import io.jarnetes.launcher.challenge.files.ChallengeContainer;
 import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.challenge.files.ChallengePolicy;
 import io.jarnetes.launcher.challenge.format.Folder;
+import io.jarnetes.launcher.challenge.goals.Outcome;
 import io.jarnetes.launcher.challenge.goals.Verdict;
 import io.jarnetes.launcher.challenge.running.GoalLines;
 import io.jarnetes.launcher.challenge.running.RunningChallenge;
@@ -122,7 +121,7 @@ public final class Session {
         if (ChallengeFiles.isChallenge(dir)) {
             ChallengeFiles.removeCluster(dir);
         }
-        Attempt.begin(dir, Summary.read(folder), path);
+        Attempt.begin(dir, challenge.summary(), path);
         PrivateFile.writeDurably(ChallengeFiles.definition(dir), folder.redrawn().zip());
     }
 
@@ -201,11 +200,11 @@ public final class Session {
      * @throws UserException if it can't be asked
      */
     public List<Verdict> check(Language language) {
-        List<ChallengeProbe.Goal> goals = GoalLines.read(ask(RunningChallenge.CHECK));
+        List<Outcome> goals = GoalLines.read(ask(RunningChallenge.CHECK));
         if (goals.isEmpty()) {
             throw new UserException(
                     "the challenge on " + dir + " is just starting or stopping; try again");
         }
-        return goals.stream().map(goal -> Verdict.of(goal, language)).toList();
+        return goals.stream().map(goal -> goal.in(language)).toList();
     }
 }

@@ -239,7 +239,7 @@ public record Student(Attempts attempts, Screen screen, Invocation invocation) {
                     "[ -d \"${JARNETES_DATA_DIR-}/challenge/bin\" ] || { echo 'Start the challenge and connect the shell first.' >&2; exit 1; }");
             challenge.repair().forEach(script -> screen.line(script.commands().stripTrailing()));
         } else {
-            screen.title(challenge.name(), challenge.title());
+            screen.title(challenge.name(), challenge.summary().title());
             screen.say(
                     "This challenge hasn't been started. Don't run its commands on another cluster.\n",
                     "這個挑戰尚未啟動。請勿在別的 cluster 上執行它的指令。\n");

@@ -3,58 +3,44 @@ package io.jarnetes.launcher.challenge.running;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.log.Log;
-import io.jarnetes.base.probe.ChallengeProbe;
 import io.jarnetes.console.Console;
 import io.jarnetes.console.ConsoleConfig;
+import io.jarnetes.launcher.challenge.Attempt;
+import io.jarnetes.launcher.challenge.Challenge;
+import io.jarnetes.launcher.challenge.Example;
+import io.jarnetes.launcher.challenge.files.ChallengeFiles;
+import io.jarnetes.launcher.challenge.format.Text;
+import io.jarnetes.launcher.challenge.goals.Outcome;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 class ChallengeViewTest {
 
-    private final AtomicInteger revealed = new AtomicInteger();
+    @TempDir Path dir;
     private final AtomicInteger checks = new AtomicInteger();
     private final String token = Console.newToken();
     private final AtomicLong nanos = new AtomicLong();
 
-    /** Its second check fails. */
-    private final class FakeChallenge implements ChallengeProbe {
-        @Override
-        public Task task() {
-            List<Words> hints =
-                    Stream.of("one", "two")
-                            .limit(revealed.get())
-                            .map(text -> new Words(text, text))
-                            .toList();
-            return new Task(new Words("Title", "標題"), Words.NONE, hints, 2, "", "", "");
+    /** The second check fails. */
+    private List<Outcome> check() {
+        if (checks.incrementAndGet() == 2) {
+            throw new IllegalStateException("a file is missing");
         }
-
-        @Override
-        public List<Goal> goals() {
-            if (checks.incrementAndGet() == 2) {
-                throw new IllegalStateException("a file is missing");
-            }
-            return List.of(new Goal(Words.NONE, false, new Words("why", "原因")));
-        }
-
-        @Override
-        public void awaitRest() {}
-
-        @Override
-        public void revealHints(int count) {
-            revealed.accumulateAndGet(count, Math::max);
-        }
+        return List.of(new Outcome(new Text("", ""), false, new Text("why", "原因")));
     }
 
     private Console open() throws IOException {
@@ -65,7 +51,12 @@ class ChallengeViewTest {
                         false,
                         "jarnetes",
                         Log.none());
-        ChallengeView view = new ChallengeView(new FakeChallenge(), nanos::get);
+        Challenge challenge = Challenge.read(Example.folder("shop", new Example().files()));
+        Attempt.begin(dir, challenge.summary(), "");
+        Files.write(ChallengeFiles.definition(dir), challenge.folder().zip());
+        ChallengeView view =
+                new ChallengeView(
+                        challenge, Attempt.current(dir).orElseThrow(), this::check, nanos::get);
         return Console.start(config, () -> List.of(view));
     }
 
@@ -94,7 +85,7 @@ class ChallengeViewTest {
     void goalsAreCheckedOnRequestAndOnceForAllTabsAndLanguages() throws IOException {
         try (Console console = open()) {
             assertThat(get(console, "challenge?lang=zh-TW").path("title").asString())
-                    .isEqualTo("標題");
+                    .isEqualTo("商店");
             assertThat(checks).hasValue(0);
             assertThat(get(console, "challenge/goals").findValuesAsString("reason"))
                     .containsExactly("why");
@@ -115,10 +106,11 @@ class ChallengeViewTest {
             assertThat(post(console, "challenge/hint?number=1")).isEqualTo(200);
             assertThat(post(console, "challenge/hint?number=1")).isEqualTo(200);
             assertThat(get(console, "challenge").path("hints").toString())
-                    .contains("one")
-                    .doesNotContain("two");
+                    .contains("Look.")
+                    .doesNotContain("Read.");
             assertThat(post(console, "challenge/hint?number=2")).isEqualTo(200);
-            assertThat(post(console, "challenge/hint?number=3")).isEqualTo(400);
+            assertThat(post(console, "challenge/hint?number=3")).isEqualTo(200);
+            assertThat(post(console, "challenge/hint?number=4")).isEqualTo(400);
         }
     }
 }

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.base.probe.ChallengeProbe;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.launcher.Commands;
@@ -17,6 +16,7 @@ import io.jarnetes.launcher.challenge.goals.Checks;
 import io.jarnetes.launcher.challenge.goals.Goals;
 import io.jarnetes.launcher.challenge.goals.Kinds;
 import io.jarnetes.launcher.challenge.goals.Launch;
+import io.jarnetes.launcher.challenge.goals.Outcome;
 import io.jarnetes.launcher.cli.Programs;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.keys.ClusterPki;
@@ -230,7 +230,7 @@ class ChecksTest {
         Eventually.until(
                 "all goals",
                 () -> {
-                    assertThat(goals.evaluate(dir)).hasSize(2).allMatch(ChallengeProbe.Goal::met);
+                    assertThat(goals.evaluate(dir)).hasSize(2).allMatch(Outcome::met);
                     return true;
                 });
     }
