@@ -3,10 +3,10 @@ package io.jarnetes.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.launcher.cluster.ComponentHealth;
-import io.jarnetes.launcher.cluster.HealthCheck;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.network.ApiProbe;
+import io.jarnetes.launcher.observe.ComponentHealth;
+import io.jarnetes.launcher.observe.HealthCheck;
 import io.jarnetes.launcher.text.UserException;
 import java.nio.file.Path;
 import java.util.List;

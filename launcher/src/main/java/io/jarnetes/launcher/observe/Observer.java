@@ -7,7 +7,6 @@ import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.objects.Node;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.cluster.CommandLines;
-import io.jarnetes.launcher.cluster.LeaderLease;
 import io.jarnetes.launcher.directory.ExtraArgs;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.manifests.Manifests;

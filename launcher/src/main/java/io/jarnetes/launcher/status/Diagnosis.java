@@ -3,15 +3,15 @@ package io.jarnetes.launcher.status;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.launcher.advice.Finding;
 import io.jarnetes.launcher.challenge.files.ChallengeFiles;
-import io.jarnetes.launcher.cluster.ComponentHealth;
-import io.jarnetes.launcher.cluster.MemberAnswers;
-import io.jarnetes.launcher.cluster.StatusTable;
-import io.jarnetes.launcher.cluster.Survey;
+import io.jarnetes.launcher.challenge.running.Symptoms;
 import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.keys.ClusterPki;
 import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.network.ApiProbe;
+import io.jarnetes.launcher.observe.ComponentHealth;
+import io.jarnetes.launcher.observe.MemberAnswers;
+import io.jarnetes.launcher.observe.Survey;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -258,3 +258,4 @@ public final class Diagnosis {
         return seen.table();
     }
 }
+

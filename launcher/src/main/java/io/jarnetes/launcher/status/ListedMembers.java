@@ -1,7 +1,7 @@
 package io.jarnetes.launcher.status;
 
 import io.jarnetes.kubemodel.Trees;
-import io.jarnetes.launcher.cluster.MemberAnswers;
+import io.jarnetes.launcher.observe.MemberAnswers;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 

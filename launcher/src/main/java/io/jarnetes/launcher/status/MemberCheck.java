@@ -6,10 +6,11 @@ import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.advice.Cures;
 import io.jarnetes.launcher.advice.Finding;
-import io.jarnetes.launcher.cluster.MemberAnswers;
 import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.directory.MemberFile;
 import io.jarnetes.launcher.directory.MemberList;
+import io.jarnetes.launcher.observe.MemberAgreement;
+import io.jarnetes.launcher.observe.MemberAnswers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -193,3 +194,4 @@ final class MemberCheck {
         }
     }
 }
+

@@ -6,13 +6,14 @@ import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.advice.Cures;
 import io.jarnetes.launcher.advice.Finding;
 import io.jarnetes.launcher.cluster.CommandLines;
-import io.jarnetes.launcher.cluster.MemberAnswers;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.LabContainer;
 import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.directory.MemberFile;
 import io.jarnetes.launcher.directory.Policy;
 import io.jarnetes.launcher.members.OneCluster;
+import io.jarnetes.launcher.observe.MemberAgreement;
+import io.jarnetes.launcher.observe.MemberAnswers;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Folders;
@@ -240,3 +241,4 @@ record MemberRepairs(Evidence seen, ListedMembers list) {
                 cures().saveAndRestore("rescue"));
     }
 }
+

@@ -1,8 +1,8 @@
 package io.jarnetes.launcher.challenge.goals;
 
 import io.jarnetes.launcher.challenge.format.Entry;
-import io.jarnetes.launcher.cluster.LeaderLease;
 import io.jarnetes.launcher.cluster.Switches;
+import io.jarnetes.launcher.observe.LeaderLease;
 import io.jarnetes.pki.PkiCheck;
 import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.pki.Profile;

@@ -17,7 +17,7 @@ import io.jarnetes.launcher.challenge.goals.Check;
 import io.jarnetes.launcher.challenge.goals.Checks;
 import io.jarnetes.launcher.challenge.goals.Kinds;
 import io.jarnetes.launcher.challenge.goals.ObjectRef;
-import io.jarnetes.launcher.cluster.LeaderLease;
+import io.jarnetes.launcher.observe.LeaderLease;
 import io.jarnetes.launcher.text.UserException;
 import java.time.Duration;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.jarnetes.launcher.cluster;
+package io.jarnetes.launcher.observe;
 
 import io.jarnetes.base.Load;
 import io.jarnetes.etcd.ctl.client.StoreProbe;
@@ -6,6 +6,8 @@ import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Node;
 import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.cluster.CommandLines;
+import io.jarnetes.launcher.cluster.EtcdAccess;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.network.Answer;

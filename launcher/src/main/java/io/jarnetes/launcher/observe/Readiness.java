@@ -1,8 +1,10 @@
-package io.jarnetes.launcher.cluster;
+package io.jarnetes.launcher.observe;
 
 import io.jarnetes.kubeclient.StoppedException;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.cluster.CommandLines;
+import io.jarnetes.launcher.cluster.WorkerLines;
 import io.jarnetes.launcher.network.ApiProbe;
 import io.jarnetes.launcher.workers.Worker;
 import java.time.Instant;

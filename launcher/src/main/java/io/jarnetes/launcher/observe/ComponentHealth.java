@@ -1,5 +1,6 @@
-package io.jarnetes.launcher.cluster;
+package io.jarnetes.launcher.observe;
 
+import io.jarnetes.launcher.cluster.Switches;
 import java.util.List;
 
 /**

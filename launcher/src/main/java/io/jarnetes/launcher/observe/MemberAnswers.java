@@ -1,6 +1,7 @@
-package io.jarnetes.launcher.cluster;
+package io.jarnetes.launcher.observe;
 
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.network.Answer;
 import io.jarnetes.launcher.network.ApiProbe;
 import java.util.regex.Matcher;

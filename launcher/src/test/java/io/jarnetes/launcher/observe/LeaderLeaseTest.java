@@ -1,4 +1,4 @@
-package io.jarnetes.launcher.cluster;
+package io.jarnetes.launcher.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

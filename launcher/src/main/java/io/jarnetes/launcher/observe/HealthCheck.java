@@ -1,7 +1,8 @@
-package io.jarnetes.launcher.cluster;
+package io.jarnetes.launcher.observe;
 
 import io.jarnetes.kubemodel.objects.Node;
 import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.cluster.WorkerLines;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.network.Answer;
 import io.jarnetes.launcher.network.ApiProbe;

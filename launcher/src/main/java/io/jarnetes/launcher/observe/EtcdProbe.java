@@ -1,4 +1,4 @@
-package io.jarnetes.launcher.cluster;
+package io.jarnetes.launcher.observe;
 
 import io.jarnetes.launcher.network.ApiProbe;
 import io.jarnetes.pki.PkiDirectory;

@@ -1,10 +1,12 @@
-package io.jarnetes.launcher.cluster;
+package io.jarnetes.launcher.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.launcher.directory.StatusFile;
+import io.jarnetes.launcher.observe.ComponentHealth;
+import io.jarnetes.launcher.observe.HealthCheck;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

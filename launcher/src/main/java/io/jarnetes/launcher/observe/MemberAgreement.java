@@ -1,8 +1,6 @@
-package io.jarnetes.launcher.status;
+package io.jarnetes.launcher.observe;
 
 import io.jarnetes.kubemodel.Trees;
-import io.jarnetes.launcher.cluster.MemberAnswers;
-import io.jarnetes.launcher.cluster.Survey;
 import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.network.Answer;
 import io.jarnetes.launcher.network.ApiProbe;
@@ -52,7 +50,7 @@ public final class MemberAgreement {
     }
 
     /** The member that disagrees with the fewest others; then a leader, then the newest. */
-    static MemberAnswers mostTrusted(List<MemberAnswers> members) {
+    public static MemberAnswers mostTrusted(List<MemberAnswers> members) {
         return Collections.max(
                 members,
                 Comparator.comparing((MemberAnswers member) -> member.status().ok())
@@ -88,7 +86,7 @@ public final class MemberAgreement {
     }
 
     /** Whether a running member's database is no longer the one in its folder. */
-    static boolean hasLostItsFolder(MemberAnswers member) {
+    public static boolean hasLostItsFolder(MemberAnswers member) {
         // A member closes its database for a moment to defragment it, and when it stops.
         Path folder = member.member().folder();
         ApiProbe probe = member.probe();

@@ -1,8 +1,8 @@
-package io.jarnetes.launcher.status;
+package io.jarnetes.launcher.challenge.running;
 
 import io.jarnetes.launcher.advice.Cures;
 import io.jarnetes.launcher.advice.Finding;
-import io.jarnetes.launcher.cluster.ComponentHealth;
+import io.jarnetes.launcher.observe.ComponentHealth;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -15,7 +15,7 @@ public final class Symptoms {
     private Symptoms() {}
 
     /** Names the components that aren't healthy. */
-    static Finding ofComponents(Path dir, List<ComponentHealth> rows) {
+    public static Finding ofComponents(Path dir, List<ComponentHealth> rows) {
         List<String> unhealthy =
                 rows.stream().filter(row -> !row.healthy()).map(ComponentHealth::name).toList();
         String symptom =

@@ -1,8 +1,9 @@
-package io.jarnetes.launcher.cluster;
+package io.jarnetes.launcher.status;
 
 import io.jarnetes.base.output.Columns;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.directory.MemberSlot;
+import io.jarnetes.launcher.observe.ComponentHealth;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,11 +1,9 @@
-package io.jarnetes.launcher.status;
+package io.jarnetes.launcher.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.log.Log;
 import io.jarnetes.launcher.cluster.CommandLines;
-import io.jarnetes.launcher.cluster.EtcdProbe;
-import io.jarnetes.launcher.cluster.MemberAnswers;
 import io.jarnetes.launcher.network.ApiProbe;
 import io.jarnetes.net.server.WebServer;
 import java.io.IOException;
