@@ -80,3 +80,12 @@ encrypt() {
     resources: [$1], providers: [{$2: {keys: [{name: $3, secret: '$(openssl rand -base64 32)'}]}}]}]}" \
     > "$D/pki/encryption-config.yaml"
 }
+
+# allow_only PERMISSION PREFIX: turns etcd's authentication on, with one role for the API server
+allow_only() {
+  local user=kube-apiserver-etcd-client
+  etcdctl user add root:forgotten && etcdctl user grant-role root root &&
+    etcdctl role add api && etcdctl role grant-permission api "$1" "$2" --prefix &&
+    etcdctl user add "$user" --no-password && etcdctl user grant-role "$user" api &&
+    etcdctl auth enable
+}

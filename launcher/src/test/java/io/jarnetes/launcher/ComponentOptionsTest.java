@@ -3,10 +3,10 @@ package io.jarnetes.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.network.ApiProbe;
 import io.jarnetes.launcher.observe.ComponentHealth;
 import io.jarnetes.launcher.observe.HealthCheck;
+import io.jarnetes.launcher.observe.Observer;
 import io.jarnetes.launcher.text.UserException;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,7 +45,7 @@ class ComponentOptionsTest {
                 ApiProbe api =
                         ApiProbe.administrator(
                                 cluster.apiServer(), cluster.pki(), ApiProbe.STARTING)) {
-            assertThat(HealthCheck.of(dir, Remembered.read(dir)).all())
+            assertThat(healthOf(dir))
                     .allMatch(ComponentHealth::healthy)
                     .map(ComponentHealth::name)
                     .containsExactly("etcd-1", "kube-apiserver");
@@ -82,5 +82,11 @@ class ComponentOptionsTest {
         Map<String, List<String>> args =
                 Map.of("kube-controller-manager", List.of("controllers=" + controllers));
         assertThat(new ComponentOptions(false, args).createsAccounts()).isEqualTo(runs);
+    }
+
+    private static List<ComponentHealth> healthOf(Path dataDir) {
+        try (Observer observer = Observer.of(dataDir)) {
+            return new HealthCheck(observer).rows();
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.advice;
 
-import io.jarnetes.launcher.text.CommandName;
+import io.jarnetes.launcher.directory.Prompt;
+import io.jarnetes.launcher.text.Command;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -10,9 +11,9 @@ import java.util.stream.Stream;
  * @param kind a name for scripts, such as {@code etcd-nospace}
  * @param cause one line, without a full stop
  * @param effects what fails because of it, and what the repair can't bring back
- * @param commands the repair, to be typed in this order; see {@link Cures}
+ * @param commands the repair, to be typed in this order
  */
-public record Finding(String kind, String cause, List<String> effects, List<String> commands) {
+public record Finding(String kind, String cause, List<String> effects, List<Command> commands) {
 
     private static final String INDENT = "  ";
 
@@ -35,22 +36,13 @@ public record Finding(String kind, String cause, List<String> effects, List<Stri
                 commands);
     }
 
-    /** Replaces {@code jarnetes} with the command by which the user runs this program. */
-    public Finding calling(CommandName name) {
-        return new Finding(
-                kind,
-                name.in(cause),
-                effects.stream().map(name::in).toList(),
-                commands.stream().map(line -> name.in(INDENT + line).stripLeading()).toList());
-    }
-
     /** Several lines, without a line break after the last. */
-    public String text() {
+    public String text(Prompt prompt) {
         StringBuilder text = new StringBuilder("Cause:  " + cause);
         effects.forEach(effect -> text.append("\nEffect: ").append(effect));
         if (!commands.isEmpty()) {
             text.append("\nNext:");
-            commands.forEach(line -> text.append('\n').append(INDENT).append(line));
+            prompt.lines(commands).forEach(line -> text.append('\n').append(INDENT).append(line));
         }
         return text.toString();
     }

@@ -1,10 +1,13 @@
 package io.jarnetes.launcher.cli;
 
 import io.jarnetes.base.probe.Problem;
+import io.jarnetes.launcher.challenge.files.ChallengePolicy;
+import io.jarnetes.launcher.challenge.running.Symptoms;
+import io.jarnetes.launcher.directory.Prompt;
 import io.jarnetes.launcher.directory.RepairFile;
 import io.jarnetes.launcher.status.Diagnosis;
+import io.jarnetes.launcher.status.live.LiveFacts;
 import io.jarnetes.launcher.text.CommandName;
-import io.jarnetes.launcher.text.ShellSyntax;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -17,21 +20,11 @@ public final class ConsoleFindings {
     public static List<Problem> of(Path dir, boolean inLab, Map<String, String> env) {
         // An open console counts as a repair in progress.
         new RepairFile(dir).touch();
-        return Diagnosis.of(dir).findings().stream()
-                .map(finding -> inLab ? finding : finding.calling(CommandName.of(env)))
-                .map(finding ->
-                        new Problem(
-                                finding.cause(),
-                                finding.effects(),
-                                inLab
-                                        ? forToolsShell(finding.commands(), dir)
-                                        : finding.commands()))
+        Prompt prompt = inLab ? Prompt.ofToolsShell() : Prompt.of(dir, CommandName.of(env));
+        Diagnosis diagnosis = LiveFacts.diagnose(dir, ChallengePolicy.orUsual(dir), prompt, false);
+        return Symptoms.orFindings(dir, diagnosis).stream()
+                .map(each ->
+                        new Problem(each.cause(), each.effects(), prompt.lines(each.commands())))
                 .toList();
-    }
-
-    /** A lab's tools shell knows the data directory, and may have it at another path. */
-    private static List<String> forToolsShell(List<String> commands, Path dir) {
-        String flag = " --data-dir " + ShellSyntax.current().quoted(dir);
-        return commands.stream().map(command -> command.replace(flag, "")).toList();
     }
 }

@@ -13,8 +13,11 @@ import io.jarnetes.launcher.challenge.running.Symptoms;
 import io.jarnetes.launcher.cluster.ControlClient;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
+import io.jarnetes.launcher.directory.Prompt;
+import io.jarnetes.launcher.observe.ComponentHealth;
 import io.jarnetes.launcher.status.Diagnosis;
 import io.jarnetes.launcher.status.StatusTable;
+import io.jarnetes.launcher.status.live.LiveFacts;
 import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.UserException;
 import java.nio.file.Files;
@@ -56,15 +59,16 @@ public final class StatusCommand extends OwnCommand {
         if (!DirectoryLock.isHeld(dir)) {
             throw new UserException(ChallengePolicy.orUsual(dir).nothingRuns(dir));
         }
-        Diagnosis diagnosis = Diagnosis.withMembersData(dir);
-        List<Finding> findings = findings(dir, diagnosis, invocation);
         CommandName name = CommandName.of(invocation.env());
+        Prompt prompt = Prompt.of(dir, name);
+        Diagnosis diagnosis = LiveFacts.diagnose(dir, ChallengePolicy.orUsual(dir), prompt, true);
+        List<Finding> findings = findings(dir, diagnosis, invocation);
         if (output.get().equals("json")) {
-            invocation.out().println(json(findings, diagnosis, name).toPrettyString());
+            invocation.out().println(json(findings, diagnosis, prompt).toPrettyString());
         } else {
             invocation.out().print(name.in(diagnosis.table().text(Terminal.width(invocation))));
             for (Finding finding : findings) {
-                invocation.out().print("\n" + finding.calling(name).text() + "\n");
+                invocation.out().print("\n" + finding.text(prompt) + "\n");
             }
             invocation.out().flush();
             // Scripts read each line of a healthy cluster's standard output as a component.
@@ -78,7 +82,7 @@ public final class StatusCommand extends OwnCommand {
         if (!ChallengeFiles.isChallenge(dir)
                 || !Files.exists(DataDirectory.envFile(dir))
                 || !diagnosis.table().healthy()) {
-            return diagnosis.findings();
+            return Symptoms.orFindings(dir, diagnosis);
         }
         List<String> unmet =
                 GoalLines.read(
@@ -92,18 +96,37 @@ public final class StatusCommand extends OwnCommand {
                         .filter(goal -> !goal.met())
                         .map(goal -> "goal not met: " + goal.text().english())
                         .toList();
-        return unmet.isEmpty() ? diagnosis.findings() : List.of(Symptoms.of(dir, unmet));
+        return unmet.isEmpty() ? Symptoms.orFindings(dir, diagnosis) : List.of(Symptoms.of(unmet));
     }
 
-    private static ObjectNode json(List<Finding> findings, Diagnosis diagnosis, CommandName name) {
+    private static ObjectNode json(List<Finding> findings, Diagnosis diagnosis, Prompt prompt) {
         StatusTable table = diagnosis.table();
         Stream<String> notes =
                 Stream.concat(
-                        table.notes().stream().map(name::in), diagnosis.restrictions().stream());
+                        table.notes().stream().map(prompt.name()::in),
+                        diagnosis.restrictions().stream());
         return Json.of(
                 "healthy", findings.isEmpty(),
-                "findings", findings.stream().map(each -> each.calling(name)).toList(),
-                "components", table.rows(),
+                "findings", findings.stream().map(each -> json(each, prompt)).toList(),
+                "components", table.rows().stream().map(StatusCommand::json).toList(),
                 "notes", notes.toList());
+    }
+
+    private static ObjectNode json(Finding finding, Prompt prompt) {
+        return Json.of(
+                "kind", finding.kind(),
+                "cause", finding.cause(),
+                "effects", finding.effects(),
+                "commands", prompt.lines(finding.commands()));
+    }
+
+    private static ObjectNode json(ComponentHealth row) {
+        return Json.of(
+                "name", row.name(),
+                "healthy", row.healthy(),
+                "health", row.health(),
+                "leader", row.leader(),
+                "version", row.version(),
+                "address", row.address());
     }
 }

@@ -28,6 +28,7 @@ import io.jarnetes.launcher.up.PrintedCommands;
 import io.jarnetes.launcher.up.ReadyText;
 import io.jarnetes.launcher.up.RepairWait;
 import io.jarnetes.launcher.up.RunningCluster;
+import io.jarnetes.launcher.up.Stall;
 import io.jarnetes.launcher.up.StartLog;
 import io.jarnetes.launcher.up.StartPlan;
 import io.jarnetes.launcher.workers.DockerWorkers;
@@ -297,8 +298,8 @@ public final class UpCommand extends OwnCommand {
         Path dir = options.dataDir();
         StartPlan.Tools tools = UpTools.of(dir, console);
         RepairWait repair = new RepairWait(dir, tools.diagnoser(), inLab, invocation);
-        Consumer<String> notReady =
-                causes -> repair.begin(causes, notReadyText(dir, causes, inLab, invocation));
+        Consumer<Stall> notReady =
+                causes -> repair.begin(causes.text(), notReadyText(dir, causes, inLab, invocation));
         StartPlan plan =
                 new StartPlan(
                         options,
@@ -339,7 +340,7 @@ public final class UpCommand extends OwnCommand {
     }
 
     private static String notReadyText(
-            Path dir, String causes, boolean inLab, Invocation invocation) {
+            Path dir, Stall causes, boolean inLab, Invocation invocation) {
         String console = ReadyText.consoleLine(dir, Terminal.isInteractive(invocation));
         CommandName name = CommandName.of(invocation.env());
         return ReadyText.notReady(dir, causes, console, inLab, ShellSyntax.current(), name);

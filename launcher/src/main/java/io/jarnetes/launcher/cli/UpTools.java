@@ -4,9 +4,14 @@ import io.jarnetes.launcher.advice.Finding;
 import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.challenge.files.ChallengePolicy;
 import io.jarnetes.launcher.challenge.running.RunningChallenge;
+import io.jarnetes.launcher.challenge.running.Symptoms;
 import io.jarnetes.launcher.cluster.WorkerLines;
+import io.jarnetes.launcher.directory.Policy;
+import io.jarnetes.launcher.directory.Prompt;
 import io.jarnetes.launcher.install.ShellPrograms;
+import io.jarnetes.launcher.observe.Observer;
 import io.jarnetes.launcher.status.Diagnosis;
+import io.jarnetes.launcher.status.live.LiveFacts;
 import io.jarnetes.launcher.up.Diagnoser;
 import io.jarnetes.launcher.up.Extension;
 import io.jarnetes.launcher.up.StartPlan;
@@ -44,12 +49,23 @@ public final class UpTools {
     private record Status(Path dir) implements Diagnoser {
         @Override
         public List<Finding> causes() {
-            return Diagnosis.of(dir).causes();
+            Diagnosis found =
+                    LiveFacts.diagnose(dir, ChallengePolicy.orUsual(dir), Prompt.of(dir), false);
+            // A start that stalls before a challenge's set-up has nothing to hide.
+            return ChallengeFiles.isBuilt(dir)
+                    ? Symptoms.insteadOf(found.causes(), found.table())
+                    : found.causes();
         }
 
         @Override
         public List<Finding> faultyKeys() {
-            return Diagnosis.ofKeys(dir);
+            if (!ChallengePolicy.orUsual(dir).explains()) {
+                return List.of();
+            }
+            try (Observer observer = Observer.of(dir)) {
+                return Diagnosis.ofKeys(LiveFacts.of(observer, Policy.USUAL, false)).stream()
+                        .toList();
+            }
         }
     }
 }

@@ -53,7 +53,7 @@ public record EtcdAccess(ClientConfig etcd, @Nullable Path encryption) {
     /**
      * @param security null if etcd speaks plain HTTP
      */
-    public public static ClientConfig config(
+    public static ClientConfig config(
             List<String> urls, @Nullable Security security, Duration limit) {
         return new ClientConfig(urls, limit, limit, limit, 0, 0, security, null);
     }

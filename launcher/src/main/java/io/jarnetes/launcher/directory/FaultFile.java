@@ -43,12 +43,6 @@ public final class FaultFile {
         PrivateFile.write(dir.resolve(FILE), text.toString());
     }
 
-    public static Map<String, String> read(Path dir) {
-        Map<String, String> words = new TreeMap<>();
-        faults(dir).forEach((name, own) -> words.put(name, Fault.words(own)));
-        return words;
-    }
-
     public static Map<String, Set<Fault>> faults(Path dir) {
         Map<String, Set<Fault>> faults = new TreeMap<>();
         try {

@@ -2,7 +2,7 @@ package io.jarnetes.launcher.directory;
 
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.etcd.storage.disk.Disk;
-import io.jarnetes.launcher.text.ShellSyntax;
+import io.jarnetes.launcher.text.Command;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +22,7 @@ public final class MemberFile {
 
     private static final String SLOTS = "jarnetes.members";
     private static final String UNSTARTED = "jarnetes.unstarted";
+    private static final String BETWEEN_WORDS = "\037";
     private static final String SLOT = "etcd-[1-9][0-9]?( [0-9]{1,5}){2} (VOTER|LEARNER|REMOVED)";
 
     /**
@@ -29,10 +30,11 @@ public final class MemberFile {
      *
      * @param name the name under which the commands start it
      */
-    public record Advice(String name, boolean learner, String cause, List<String> commands) {
+    public record Advice(String name, boolean learner, String cause, List<Command> commands) {
 
-        public String sentence(Policy policy) {
-            String cure = "run `" + String.join("`, then `", commands) + "`";
+        public String sentence(Policy policy, Prompt prompt) {
+            List<String> lines = commands.stream().map(prompt::line).toList();
+            String cure = "run `" + String.join("`, then `", lines) + "`";
             return cause + "; " + policy.cure(cure);
         }
 
@@ -44,8 +46,8 @@ public final class MemberFile {
             if (!MemberData.hasFiles(folder)) {
                 return this;
             }
-            List<String> all = new ArrayList<>(commands);
-            all.addFirst(ShellSyntax.current().remove(folder));
+            List<Command> all = new ArrayList<>(commands);
+            all.addFirst(Command.onFiles(Command.Program.REMOVE, folder));
             return new Advice(
                     name,
                     learner,
@@ -106,14 +108,14 @@ public final class MemberFile {
     /** The members that were added but not started. Without a quorum, etcd may not list them. */
     public static List<Advice> unstarted(Path dir) {
         return lines(dir.resolve(UNSTARTED)).stream()
-                .filter(line -> line.matches("etcd-[0-9]+\t(true|false)\t.+\t.+"))
+                .filter(line -> line.matches("etcd-[0-9]+\t(true|false)\t.+\t.*"))
                 .map(line -> List.of(line.split("\t", -1)))
                 .map(fields ->
                         new Advice(
                                 fields.get(0),
                                 Boolean.parseBoolean(fields.get(1)),
                                 fields.get(2),
-                                fields.subList(3, fields.size())))
+                                commands(fields.subList(3, fields.size()))))
                 .map(advice -> advice.clearing(dir.resolve(advice.name())))
                 .toList();
     }
@@ -138,8 +140,29 @@ public final class MemberFile {
                                                 each.name(),
                                                 each.learner(),
                                                 each.cause(),
-                                                policy.cure(String.join("\t", each.commands()))))
+                                                policy.explains() ? fields(each.commands()) : ""))
                         .collect(Collectors.joining()));
+    }
+
+    private static String fields(List<Command> commands) {
+        return commands.stream()
+                .map(each ->
+                        each.program() + BETWEEN_WORDS + String.join(BETWEEN_WORDS, each.words()))
+                .collect(Collectors.joining("\t"));
+    }
+
+    /** None if they can't be read, as those that earlier releases have stored as text. */
+    private static List<Command> commands(List<String> fields) {
+        List<Command> commands = new ArrayList<>();
+        for (String field : fields) {
+            List<String> words = new ArrayList<>(List.of(field.split(BETWEEN_WORDS, -1)));
+            try {
+                commands.add(new Command(Command.Program.valueOf(words.removeFirst()), words));
+            } catch (IllegalArgumentException e) {
+                return List.of();
+            }
+        }
+        return commands;
     }
 
     private static List<String> lines(Path file) {

@@ -1,16 +1,15 @@
 package io.jarnetes.launcher.keys;
 
 import io.jarnetes.base.output.Sentence;
-import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.Policy;
 import io.jarnetes.launcher.directory.PrivateFile;
+import io.jarnetes.launcher.directory.Prompt;
 import io.jarnetes.launcher.directory.Remembered;
-import io.jarnetes.launcher.text.ShellSyntax;
+import io.jarnetes.launcher.observe.Observer;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.function.Consumer;
@@ -56,9 +55,7 @@ public final class KeyRepair {
         if (!changed) {
             out.accept("nothing was changed");
         } else if (running) {
-            List<String> restart = new ArrayList<>(List.of("member", "restart"));
-            restart.addAll(DataDirectory.naming(dir));
-            out.accept("to apply this, run `jarnetes " + ShellSyntax.current().line(restart) + "`");
+            out.accept("to apply this, run `" + Prompt.of(dir).jarnetes("member", "restart") + "`");
         }
     }
 
@@ -69,7 +66,8 @@ public final class KeyRepair {
 
     private void repairValues(boolean deleteLost) {
         List<UnreadableValues.Item> all = List.of();
-        try (UnreadableValues values = new UnreadableValues(cluster, files)) {
+        try (Observer observer = Observer.of(dir);
+                UnreadableValues values = new UnreadableValues(observer, files)) {
             if (deleteLost) {
                 values.awaitEtcd();
             }
@@ -123,7 +121,7 @@ public final class KeyRepair {
                         .map(item ->
                                 item.key()
                                         + " "
-                                        + Base64.getEncoder().encodeToString(item.stored())
+                                        + Base64.getEncoder().encodeToString(item.stored().value())
                                         + "\n")
                         .collect(Collectors.joining()));
         for (UnreadableValues.Item item : lost) {

@@ -7,7 +7,6 @@ import io.jarnetes.base.output.Sentence;
 import io.jarnetes.etcd.storage.membership.RaftCluster;
 import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.advice.Cures;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.CommandLines.Line;
 import io.jarnetes.launcher.cluster.Components;
@@ -19,6 +18,7 @@ import io.jarnetes.launcher.directory.MemberData;
 import io.jarnetes.launcher.directory.MemberList;
 import io.jarnetes.launcher.directory.MemberSlot;
 import io.jarnetes.launcher.directory.Policy;
+import io.jarnetes.launcher.directory.Prompt;
 import io.jarnetes.launcher.directory.Swap;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
@@ -94,7 +94,7 @@ public final class MemberStarts implements Switches.NewMembers, AutoCloseable {
             membership.admitReplacements();
             if (!fresh && !OneCluster.hasData(dir) && hasRunBefore()) {
                 String cure =
-                        "`%s` shows backups".formatted(new Cures(dir).jarnetes("snapshot", "list"));
+                        "`%s` shows backups".formatted(Prompt.of(dir).jarnetes("snapshot", "list"));
                 notices.accept(
                         "no member of etcd has data, so this is a new, empty cluster; "
                                 + policy.cure(cure));

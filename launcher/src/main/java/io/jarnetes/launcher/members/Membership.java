@@ -12,6 +12,7 @@ import io.jarnetes.launcher.directory.MemberList;
 import io.jarnetes.launcher.directory.MemberSlot;
 import io.jarnetes.launcher.directory.MemberSlot.Role;
 import io.jarnetes.launcher.directory.Policy;
+import io.jarnetes.launcher.directory.Prompt;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,7 +40,6 @@ final class Membership {
     private final Policy policy;
     private final CommandLines lines;
     private final MemberUrls urls;
-    private final Cures cures;
     private final OneCluster oneCluster;
     private final Consumer<String> notices;
     private final Runnable onChange;
@@ -71,7 +71,6 @@ final class Membership {
         this.lines = lines;
         this.urls = new MemberUrls(options, lines);
         this.oneCluster = new OneCluster(dir, policy, lines::members);
-        this.cures = new Cures(dir);
         this.notices = notices;
         this.onChange = onChange;
     }
@@ -191,7 +190,10 @@ final class Membership {
         if (problem.isPresent() && reported.add(problem.get())) {
             String cure =
                     policy.recommend(
-                            cures.updateMember(member.id(), lines.peerUrl(slot.peerPort())));
+                            Prompt.of(dir)
+                                    .line(
+                                            Cures.updateMember(
+                                                    member.id(), lines.peerUrl(slot.peerPort()))));
             notices.accept("%s keeps its port: %s; %s".formatted(slot.name(), problem.get(), cure));
         }
         return problem.isPresent() ? slot.peerPort() : port;
@@ -260,7 +262,10 @@ final class Membership {
                 .findFirst()
                 .map(advice ->
                         "`up` names etcd's members etcd-N, regardless of the name in `etcdctl member add`; %s"
-                                .formatted(policy.recommend(cures.startMember(advice.name()))));
+                                .formatted(
+                                        policy.recommend(
+                                                Prompt.of(dir)
+                                                        .line(Cures.startMember(advice.name())))));
     }
 
     /** Admits added members that reuse the peer port of a removed one whose folder is deleted. */
@@ -398,10 +403,10 @@ final class Membership {
                 lines.members().stream()
                         .filter(member -> MemberData.exists(member.folder()))
                         .toList(),
-                cures);
+                new Cures(dir, Files::exists));
     }
 
     private UserException refusal(Advice advice) {
-        return new UserException(advice.sentence(policy));
+        return new UserException(advice.sentence(policy, Prompt.of(dir)));
     }
 }

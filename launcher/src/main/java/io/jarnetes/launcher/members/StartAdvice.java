@@ -6,6 +6,7 @@ import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.directory.MemberFile.Advice;
 import io.jarnetes.launcher.directory.MemberList;
 import io.jarnetes.launcher.directory.Policy;
+import io.jarnetes.launcher.text.Command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +33,7 @@ record StartAdvice(
                 name,
                 false,
                 cause,
-                List.of(cures.addMember(name, freeUrl(name), false), cures.startMember(name)));
+                List.of(Cures.addMember(name, freeUrl(name), false), Cures.startMember(name)));
     }
 
     Advice unstarted(String name, Member member) {
@@ -41,7 +42,7 @@ record StartAdvice(
         return obstacle(name, member)
                 .orElseGet(() ->
                         new Advice(
-                                name, member.learner(), cause, List.of(cures.startMember(name))));
+                                name, member.learner(), cause, List.of(Cures.startMember(name))));
     }
 
     /** Advice if a peer URL keeps this added member from joining; otherwise empty. */
@@ -56,14 +57,14 @@ record StartAdvice(
         return unreachable
                 .or(() -> urls.problem(member))
                 .map(cause -> {
-                    List<String> commands = new ArrayList<>();
+                    List<Command> commands = new ArrayList<>();
                     if (canHaveQuorum() && unreachable.isEmpty()) {
-                        commands.add(cures.updateMember(member.id(), freeUrl(name)));
+                        commands.add(Cures.updateMember(member.id(), freeUrl(name)));
                     } else {
                         commands.addAll(cures.restoreFrom(survivors));
-                        commands.add(cures.addMember(name, freeUrl(name), member.learner()));
+                        commands.add(Cures.addMember(name, freeUrl(name), member.learner()));
                     }
-                    commands.add(cures.startMember(name));
+                    commands.add(Cures.startMember(name));
                     return new Advice(name, member.learner(), withQuorum(cause), commands);
                 });
     }

@@ -18,8 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Queries a component over HTTP, to see whether it is ready. */
@@ -180,19 +178,17 @@ public final class ApiProbe implements AutoCloseable {
                 e.status() instanceof ObjectNode status ? status : Trees.object());
     }
 
-    /** The answer to a successful POST; empty if it fails. */
-    public Optional<JsonNode> post(String path, Map<String, Object> body) {
-        Answer answer = send("POST", path, JsonMapper.shared().valueToTree(body));
-        return answer.ok() ? Optional.of(answer.json()) : Optional.empty();
-    }
-
     public boolean isReady() {
         return ask(READY).ok();
     }
 
     /** What to say of a server that hasn't answered: it may be gone, or only slow. */
     public String noAnswer() {
-        return timedOut ? "no answer in " + limit.toSeconds() + " s" : "no answer";
+        return timedOut ? noAnswerIn(limit) : "no answer";
+    }
+
+    public static String noAnswerIn(Duration limit) {
+        return "no answer in " + limit.toSeconds() + " s";
     }
 
     /** Whether the server answers at all, even with an error. */

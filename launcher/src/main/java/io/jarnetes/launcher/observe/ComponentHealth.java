@@ -2,20 +2,44 @@ package io.jarnetes.launcher.observe;
 
 import io.jarnetes.launcher.cluster.Switches;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The health that a component reports.
+ * One row of the table of components.
  *
- * @param leader {@code yes} or {@code no} for components with a leader, otherwise {@code -}
- * @param version {@code -} if it doesn't answer
+ * @param detail shown instead of the state's words, unless it is empty
+ * @param leads null where there is no leader, or it isn't known
+ * @param version {@link #NONE} if it doesn't answer
  */
 public record ComponentHealth(
         String name,
-        boolean healthy,
-        String health,
-        String leader,
+        Health state,
+        String detail,
+        @Nullable Boolean leads,
         String version,
         String address) {
+    public static final String NONE = "-";
+
+    /** For a component that tells nothing itself. */
+    public static ComponentHealth of(String name, Health state, String detail, String address) {
+        return new ComponentHealth(name, state, detail, null, NONE, address);
+    }
+
+    public boolean healthy() {
+        return state.isHealthy();
+    }
+
+    public boolean isLeader() {
+        return leads != null && leads;
+    }
+
+    public String health() {
+        return detail.isEmpty() ? state.words : detail;
+    }
+
+    public String leader() {
+        return leads == null ? NONE : leads ? "yes" : "no";
+    }
 
     /** The name by which {@code jarnetes member} and {@code jarnetes logs} know this component. */
     public String component() {
@@ -23,6 +47,6 @@ public record ComponentHealth(
     }
 
     public List<String> cells() {
-        return List.of(name, health, leader, version, address);
+        return List.of(name, health(), leader(), version, address);
     }
 }

@@ -1,28 +1,25 @@
 package io.jarnetes.launcher.observe;
 
+import io.jarnetes.etcd.ctl.etcdctl.MemberReader.Status;
+import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.objects.Node;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.cluster.WorkerLines;
-import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.network.Answer;
 import io.jarnetes.launcher.network.ApiProbe;
+import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.workers.Worker;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 /** Checks the health of all components of a running control plane in parallel. */
-public final class HealthCheck {
-
+public record HealthCheck(Observer observer) {
     public static final String NODES = "simulated nodes";
-    public static final String UNKNOWN = "unknown";
 
-    static final String OK = "ok";
-
-    private static final String NONE = "-";
+    private static final String NONE = ComponentHealth.NONE;
     private static final String VERSION = "/version";
 
     /** These polls take a little longer than the two seconds between renewals of a Lease. */
@@ -30,150 +27,113 @@ public final class HealthCheck {
 
     private static final long LEASE_PAUSE_NANOS = 250_000_000;
 
-    private final Path dir;
-    private final Remembered remembered;
-
-    private HealthCheck(Path dir, Remembered remembered) {
-        this.dir = dir;
-        this.remembered = remembered;
-    }
-
-    public static HealthCheck of(Path dir, Remembered remembered) {
-        return new HealthCheck(dir, remembered);
-    }
-
-    public List<ComponentHealth> all() {
-        try (Survey survey = new Survey(dir, remembered)) {
-            return rows(survey);
+    public List<ComponentHealth> rows() {
+        UpOptions options = observer.options();
+        observer.prefetch(List.of(VERSION, ApiProbe.READY, Observer.NODES));
+        List<Supplier<ComponentHealth>> rows = new ArrayList<>();
+        for (ObservedMember member : observer.members()) {
+            rows.add(() -> member(member));
         }
-    }
-
-    /** The highest revision that a member reports; 0 if none answers. */
-    public long revision() {
-        try (Survey survey = new Survey(dir, remembered)) {
-            return survey.members().stream().mapToLong(MemberAnswers::revision).max().orElse(0);
-        }
-    }
-
-    public static List<ComponentHealth> rows(Survey survey) {
-        UpOptions options = survey.options();
-        survey.prefetch(List.of(VERSION, ApiProbe.READY, Survey.NODES));
-        List<CompletableFuture<ComponentHealth>> elected = new ArrayList<>();
+        rows.add(this::apiserver);
         if (!options.components().apiOnly()) {
             for (String name : LeaderLease.COMPONENTS) {
-                elected.add(Survey.aside(() -> elected(survey, name)));
+                rows.add(() -> elected(name));
             }
         }
-        List<CompletableFuture<ComponentHealth>> workers = new ArrayList<>();
-        if (options.workers().enabled()) {
-            workers.add(Survey.aside(() -> workerSupport(survey)));
-            for (Worker worker : options.workers().all()) {
-                workers.add(Survey.aside(() -> worker(survey, worker)));
-            }
-        }
-        List<ComponentHealth> rows = new ArrayList<>();
-        for (MemberAnswers member : survey.members()) {
-            rows.add(member.row());
-        }
-        rows.add(apiserver(survey));
-        rows.addAll(Survey.results(elected));
         if (options.nodes() > 0) {
-            rows.add(nodes(survey));
+            rows.add(this::nodes);
         }
-        rows.addAll(Survey.results(workers));
-        return rows;
+        if (options.workers().enabled()) {
+            rows.add(this::workerSupport);
+            options.workers().all().forEach(worker -> rows.add(() -> worker(worker)));
+        }
+        return observer.each(rows, Supplier::get);
     }
 
-    private static ComponentHealth apiserver(Survey survey) {
-        boolean ready = survey.get(ApiProbe.READY).ok();
-        String health =
-                ready
-                        ? OK
-                        : switch (survey.get(VERSION).code()) {
-                            case 0 -> survey.api().map(ApiProbe::noAnswer).orElse(UNKNOWN);
-                            case 401, 403 -> "refuses admin";
-                            default -> "not ready";
-                        };
+    private ComponentHealth member(ObservedMember member) {
+        String url = member.member().clientUrl();
+        Status status = member.status().orElse(null);
+        if (status == null) {
+            String detail = member.contact().late() ? ApiProbe.noAnswerIn(observer.limit()) : "";
+            return ComponentHealth.of(member.name(), member.health(), detail, url);
+        }
+        boolean leads = status.leader() == status.id();
         return new ComponentHealth(
-                "kube-apiserver",
-                ready,
-                health,
-                NONE,
-                version(survey),
-                survey.lines().apiserverUrl());
+                member.name(), member.health(), "", leads, status.version(), url);
+    }
+
+    private ComponentHealth apiserver() {
+        String name = "kube-apiserver";
+        String url = observer.lines().apiserverUrl();
+        Health state =
+                observer.get(ApiProbe.READY).ok()
+                        ? Health.OK
+                        : switch (observer.get(VERSION).code()) {
+                            case 0 -> Health.SILENT;
+                            case 401, 403 -> Health.REFUSES_ADMIN;
+                            default -> Health.NOT_READY;
+                        };
+        try {
+            String detail = state == Health.SILENT ? observer.api().noAnswer() : "";
+            return new ComponentHealth(name, state, detail, null, version(), url);
+        } catch (UserException badCertificates) {
+            return ComponentHealth.of(name, Health.UNKNOWN, "", url);
+        }
     }
 
     /** The health of a component that works only while it renews its lease. */
-    private static ComponentHealth elected(Survey survey, String name) {
-        UpOptions options = survey.options();
+    private ComponentHealth elected(String name) {
         String path = LeaderLease.path(name);
-        survey.prefetch(List.of(path));
-        int port =
-                name.equals("kube-scheduler")
-                        ? options.schedulerPort()
-                        : options.controllerManagerPort();
+        observer.prefetch(List.of(path));
         // The component's port can't be reached from another container, so rely on its Lease.
-        boolean elsewhere = survey.elsewhere();
-        String url = elsewhere ? NONE : "https://127.0.0.1:" + port;
+        boolean elsewhere = observer.elsewhere();
+        String url = elsewhere ? NONE : observer.url(name);
         if (!elsewhere) {
-            try (ApiProbe component = ApiProbe.selfSigned(url, survey.limit())) {
-                if (!component.ask("/healthz").ok()) {
-                    return new ComponentHealth(name, false, component.noAnswer(), "no", NONE, url);
-                }
+            Answer own = observer.healthz(name);
+            if (!own.ok()) {
+                return new ComponentHealth(name, Health.SILENT, own.text(), false, NONE, url);
             }
         }
-        if (!survey.get(path).ok() && !survey.get(ApiProbe.READY).ok()) {
-            return unknown(name, url);
+        if (!observer.get(path).ok() && !observer.get(ApiProbe.READY).ok()) {
+            return ComponentHealth.of(name, Health.UNKNOWN, "", url);
         }
-        boolean needed = options.components().holdsLease(name);
-        boolean ours = LeaderLease.of(survey.get(path)).holder().equals(survey.identity());
-        boolean leads = !needed || (ours && renews(survey, path));
-        String good = elsewhere && needed ? "holds its lease" : OK;
-        String health = leads ? good : ours ? "lease not renewed" : "waits for its lease";
+        boolean needed = observer.options().components().holdsLease(name);
+        boolean ours = LeaderLease.of(observer.get(path)).holder().equals(observer.identity());
+        boolean leads = !needed || (ours && renews(name));
+        Health state = leads ? Health.OK : ours ? Health.LEASE_STALE : Health.LEASE_AWAITED;
+        String detail = leads && elsewhere && needed ? "holds its lease" : "";
         // It comes from the same jar as the API server.
-        return new ComponentHealth(name, leads, health, leads ? "yes" : "no", version(survey), url);
+        return new ComponentHealth(name, state, detail, leads, version(), url);
     }
 
     /** A Lease that looks old is watched for a moment, because the clocks may differ. */
-    private static boolean renews(Survey survey, String path) {
-        LeaderLease watched = new LeaderLease(survey.identity());
-        Answer answer = survey.get(path);
-        // A holder gives up after two thirds of the duration.
-        long seconds = LeaderLease.of(answer).durationSeconds() * 2L / 3;
-        Instant now = Instant.now();
-        // Java tests move the time of their control plane forward.
-        Instant to = survey.options().temporary() ? Instant.MAX : now.plusSeconds(seconds);
-        for (int i = 0;
-                !watched.renewed(LeaderLease.of(answer), now.minusSeconds(seconds), to);
-                i++) {
-            if (i == LEASE_POLLS || !answer.ok()) {
+    private boolean renews(String name) {
+        Answer lease = observer.get(LeaderLease.path(name));
+        for (int i = 0; !observer.isRenewed(name, Instant.EPOCH, lease); i++) {
+            if (i == LEASE_POLLS || !lease.ok()) {
                 return false;
             }
             LockSupport.parkNanos(LEASE_PAUSE_NANOS);
-            answer = survey.getAgain(path);
+            lease = observer.getAgain(LeaderLease.path(name));
         }
         return true;
     }
 
-    private static ComponentHealth nodes(Survey survey) {
-        if (!survey.get(Survey.NODES).ok()) {
-            return unknown(NODES, NONE);
+    private ComponentHealth nodes() {
+        if (!observer.get(Observer.NODES).ok()) {
+            return ComponentHealth.of(NODES, Health.UNKNOWN, "", NONE);
         }
-        int all = survey.options().nodes();
-        int ready = all - unreadyNodes(survey).size();
-        return new ComponentHealth(
-                NODES,
-                ready == all,
-                "%d of %d ready".formatted(ready, all),
-                NONE,
-                ready > 0 ? version(survey) : NONE,
-                NONE);
+        int all = observer.options().nodes();
+        int ready = all - unreadyNodes().size();
+        Health state = ready == all ? Health.OK : Health.NOT_READY;
+        String detail = "%d of %d ready".formatted(ready, all);
+        return new ComponentHealth(NODES, state, detail, null, ready > 0 ? version() : NONE, NONE);
     }
 
     /** The simulated nodes whose Node is missing or isn't Ready. */
-    public static List<String> unreadyNodes(Survey survey) {
-        List<String> names = new ArrayList<>(survey.lines().nodeNames());
-        for (Node node : survey.nodes().values()) {
+    public List<String> unreadyNodes() {
+        List<String> names = new ArrayList<>(observer.lines().nodeNames());
+        for (Node node : observer.nodes()) {
             if (node.ready()) {
                 names.remove(node.name());
             }
@@ -181,28 +141,25 @@ public final class HealthCheck {
         return names;
     }
 
-    private static ComponentHealth workerSupport(Survey survey) {
-        boolean done = survey.get(WorkerLines.LAST_OBJECT).ok();
-        return new ComponentHealth(
-                WorkerLines.SUPPORT, done, done ? OK : "not ready", NONE, version(survey), NONE);
+    private ComponentHealth workerSupport() {
+        Health state = observer.get(WorkerLines.LAST_OBJECT).ok() ? Health.OK : Health.NOT_READY;
+        return new ComponentHealth(WorkerLines.SUPPORT, state, "", null, version(), NONE);
     }
 
-    private static ComponentHealth worker(Survey survey, Worker worker) {
-        Answer node = survey.get(Survey.NODES + "/" + worker.name());
-        boolean ready =
-                NodeStatus.ready(node.json())
-                        && NodeStatus.kubeletAnswers(survey.api().orElseThrow(), worker.name());
-        String health = ready ? OK : node.code() == 404 ? "not joined" : "not ready";
+    private ComponentHealth worker(Worker worker) {
+        Answer node = observer.get(Observer.NODES + "/" + worker.name());
+        boolean ready = isReady(node) && observer.kubeletAnswers(worker.name());
+        Health state =
+                ready ? Health.OK : node.code() == 404 ? Health.NOT_JOINED : Health.NOT_READY;
         String version = node.json().at("/status/nodeInfo/kubeletVersion").asString(NONE);
-        return new ComponentHealth(worker.name(), ready, health, NONE, version, worker.host());
+        return new ComponentHealth(worker.name(), state, "", null, version, worker.host());
     }
 
-    /** For a component of which only the API server could tell, as when etcd has no quorum. */
-    private static ComponentHealth unknown(String name, String address) {
-        return new ComponentHealth(name, false, UNKNOWN, NONE, NONE, address);
+    static boolean isReady(Answer node) {
+        return node.ok() && new Node(KubeObject.of(node.json())).ready();
     }
 
-    private static String version(Survey survey) {
-        return survey.get(VERSION).json().path("gitVersion").asString(NONE);
+    private String version() {
+        return observer.get(VERSION).json().path("gitVersion").asString(NONE);
     }
 }

@@ -20,7 +20,7 @@ public final class LeaderLease {
     private final String identity;
     private volatile @Nullable String firstRenewal;
 
-    public LeaderLease(String identity) {
+    LeaderLease(String identity) {
         this.identity = identity;
     }
 
@@ -33,33 +33,6 @@ public final class LeaderLease {
     }
 
     /**
-     * Whether this holder, which has our clock, has renewed the Lease lately and since its start.
-     */
-    public static boolean isRenewedSince(Lease lease, String identity, Instant started) {
-        Instant now = Instant.now();
-        Instant lately = now.minusSeconds(lease.durationSeconds());
-        // The start is in the future if the clock was put back.
-        Instant from = started.isAfter(lately) && started.isBefore(now) ? started : lately;
-        return new LeaderLease(identity)
-                .renewed(lease, from, now.plusSeconds(lease.durationSeconds()));
-    }
-
-    /**
-     * Whether our component has renewed the Lease between these times, or since the first call. The
-     * second test also works if the clocks differ, or one was put back.
-     */
-    boolean renewed(Lease lease, Instant from, Instant to) {
-        if (!lease.holder().equals(identity)) {
-            return false;
-        }
-        if (firstRenewal == null) {
-            firstRenewal = lease.renewTime();
-        }
-        Instant at = KubeObject.time(lease.renewTime()).orElse(Instant.MIN);
-        return !lease.renewTime().equals(firstRenewal) || !(at.isBefore(from) || at.isAfter(to));
-    }
-
-    /**
      * Whether our component has renewed the Lease lately, or since the first call. The second test
      * also works if the clocks differ.
      *
@@ -67,7 +40,7 @@ public final class LeaderLease {
      *     component isn't known
      * @param ahead whether the holder's clock may be far ahead, as in a Java test that moves it
      */
-    public boolean isRenewed(Lease lease, Instant since, Instant now, boolean ahead) {
+    boolean isRenewed(Lease lease, Instant since, Instant now, boolean ahead) {
         if (!lease.holder().equals(identity)) {
             return false;
         }

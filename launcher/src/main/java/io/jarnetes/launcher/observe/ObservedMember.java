@@ -162,6 +162,11 @@ public record ObservedMember(Observer observer, CommandLines.Member member) {
         return healthWithoutAlarms(contact(), this::quorumRead).isHealthy();
     }
 
+    /** Like {@link #isCurrent}, but asks again. */
+    public boolean isCurrentNow() {
+        return healthWithoutAlarms(contactAgain(), this::quorumReadAgain).isHealthy();
+    }
+
     private EtcdError quorumRead() {
         return once("read", this::quorumReadAgain);
     }

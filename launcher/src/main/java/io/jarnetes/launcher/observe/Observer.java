@@ -117,8 +117,9 @@ public final class Observer implements AutoCloseable {
         return result(begin(key, work));
     }
 
+    /** Like {@link #once}, but doesn't wait. */
     @SuppressWarnings("unchecked") // Each key is used with one type.
-    private <T> CompletableFuture<T> begin(String key, Supplier<T> work) {
+    public <T> CompletableFuture<T> begin(String key, Supplier<T> work) {
         return (CompletableFuture<T>) answers.computeIfAbsent(key, _ -> aside(work));
     }
 
@@ -224,9 +225,13 @@ public final class Observer implements AutoCloseable {
     /** The file that a flag names in a component's manifest, or else in its command line. */
     public Optional<Path> file(String component, String flag) {
         Optional<Manifests> manifests = Manifests.of(options.dataDir());
-        if (manifests.isPresent()) {
-            return manifests.get().path(component, flag);
-        }
+        return manifests.isEmpty()
+                ? givenFile(component, flag)
+                : manifests.get().path(component, flag);
+    }
+
+    /** Like {@link #file}, but ignores manifests. */
+    public Optional<Path> givenFile(String component, String flag) {
         String start = "--" + flag + "=";
         return lines.all().stream()
                 .filter(line -> line.component().equals(component))

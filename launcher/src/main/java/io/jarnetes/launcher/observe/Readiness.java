@@ -1,18 +1,17 @@
 package io.jarnetes.launcher.observe;
 
-import io.jarnetes.kubeclient.StoppedException;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.WorkerLines;
 import io.jarnetes.launcher.network.ApiProbe;
 import io.jarnetes.launcher.workers.Worker;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
@@ -31,38 +30,38 @@ public final class Readiness {
     /** A worker takes seconds, and each look costs it a TLS handshake and a line in its log. */
     private static final long WORKER_PAUSE_NANOS = 300_000_000;
 
+    private static final Duration ETCD_PATIENCE = Duration.ofSeconds(2);
+
+    /** How often one member is checked before the next one gets its turn. */
+    private static final int MEMBER_LOOKS = 100;
+
+    private final long createdNanos = System.nanoTime();
+    private final Observer observer;
     private final ApiProbe api;
     private final Progress progress;
     private final Map<String, Check> open = new LinkedHashMap<>();
     private final Instant began;
+    private int memberLooks;
 
-    private record Check(String detail, BooleanSupplier holds) {
-        CompletableFuture<Boolean> ask() {
-            return CompletableFuture.supplyAsync(holds::getAsBoolean, Thread::startVirtualThread);
-        }
-    }
+    private record Check(String detail, BooleanSupplier holds) {}
 
     /**
      * @param began a Lease counts only if it was renewed after this time
      */
-    public Readiness(
-            ApiProbe api,
-            EtcdProbe etcd,
-            UpOptions options,
-            CommandLines lines,
-            String identity,
-            Instant began,
-            Progress progress) {
-        this.api = api;
+    public Readiness(Observer observer, Instant began, Progress progress) {
+        UpOptions options = observer.options();
+        CommandLines lines = observer.lines();
+        this.observer = observer;
+        this.api = observer.api();
         this.began = began;
         this.progress = progress;
         String url = lines.apiserverUrl();
-        open.put("etcd", new Check(String.join(" ", lines.etcdEndpoints()), etcd::healthy));
+        open.put("etcd", new Check(String.join(" ", lines.etcdEndpoints()), this::etcdWorks));
         open.put(API_SERVER, new Check(url, api::isReady));
         for (String name : LeaderLease.COMPONENTS) {
             if (options.components().holdsLease(name)) {
-                LeaderLease lease = new LeaderLease(identity);
-                open.put(name, new Check("holds its lease", () -> leads(name, lease)));
+
+                open.put(name, new Check("holds its lease", () -> leads(name)));
             }
         }
         IntStream.range(0, options.nodes())
@@ -96,11 +95,13 @@ public final class Readiness {
      */
     public boolean look() {
         while (!open.isEmpty()) {
-            Map<String, CompletableFuture<Boolean>> answers = askNext();
-            for (Map.Entry<String, CompletableFuture<Boolean>> answer : answers.entrySet()) {
-                String name = answer.getKey();
-                if (!await(answer.getValue())) {
-                    answers.values().forEach(Readiness::await);
+            // Everything else depends on etcd and the API server, so they are asked alone. The rest
+            // is asked together, because a server that has just started takes long for each answer.
+            int count = open.containsKey(API_SERVER) ? 1 : CHECKS_AT_ONCE;
+            List<Check> next = open.values().stream().limit(count).toList();
+            for (boolean holds : observer.each(next, check -> check.holds().getAsBoolean())) {
+                String name = open.keySet().iterator().next();
+                if (!holds) {
                     progress.waiting(name);
                     return false;
                 }
@@ -111,40 +112,30 @@ public final class Readiness {
     }
 
     /**
-     * Starts the next checks. Everything else depends on etcd and the API server, so they are asked
-     * alone. The rest is asked together, because a server that has just started is busy, and takes
-     * long for each answer.
+     * The API server starts to listen only after etcd has answered it, so a quick start needs no
+     * connection to etcd. If that takes long, the members are asked, to find out which is late.
      */
-    private Map<String, CompletableFuture<Boolean>> askNext() {
-        int count = open.containsKey(API_SERVER) ? 1 : CHECKS_AT_ONCE;
-        Map<String, CompletableFuture<Boolean>> answers = new LinkedHashMap<>();
-        open.entrySet().stream()
-                .limit(count)
-                .forEach(check -> answers.put(check.getKey(), check.getValue().ask()));
-        return answers;
-    }
-
-    private static boolean await(CompletableFuture<Boolean> answer) {
-        try {
-            return answer.get();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new StoppedException();
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("a check of readiness has failed", e.getCause());
+    private boolean etcdWorks() {
+        if (api.answers()) {
+            return true;
         }
+        if (System.nanoTime() - createdNanos < ETCD_PATIENCE.toNanos()) {
+            return false;
+        }
+        List<ObservedMember> members = observer.members();
+        return members.get(memberLooks++ / MEMBER_LOOKS % members.size()).healthNow().isHealthy();
     }
 
     private boolean exists(String path) {
         return api.get(path).isPresent();
     }
 
-    private boolean leads(String name, LeaderLease lease) {
-        return lease.renewed(LeaderLease.of(api.ask(LeaderLease.path(name))), began, Instant.now());
+    private boolean leads(String name) {
+        return observer.isRenewed(name, began, api.ask(LeaderLease.path(name)));
     }
 
     private boolean workerReady(String node) {
-        boolean ready = nodeReady(node) && NodeStatus.kubeletAnswers(api, node);
+        boolean ready = nodeReady(node) && observer.kubeletAnswers(node);
         if (!ready) {
             LockSupport.parkNanos(WORKER_PAUSE_NANOS);
         }
@@ -152,6 +143,6 @@ public final class Readiness {
     }
 
     private boolean nodeReady(String node) {
-        return NodeStatus.ready(api.ask("/api/v1/nodes/" + node).json());
+        return HealthCheck.isReady(api.ask(Observer.NODES + "/" + node));
     }
 }

@@ -35,7 +35,9 @@ public final class UpstreamTexts {
     /** Who has refused a write. The first group of a pattern is its name, the second a binding. */
     public enum Refuser {
         BROKEN_WEBHOOK("failed calling webhook \"([^\"]*)\""),
-        WEBHOOK("admission webhook \"([^\"]*)\""),
+        WEBHOOK("admission webhook \"([^\"]*)\" denied "),
+        /** Its answer or its configuration doesn't fit the request. */
+        ODD_WEBHOOK("admission webhook \"([^\"]*)\""),
         VALIDATING_POLICY(
                 "ValidatingAdmissionPolicy '([^']*)'(?: with binding '([^']*)')? denied request"),
         MUTATING_POLICY("policy ['\"]([^'\"]*)['\"](?: with binding '([^']*)')? denied request"),
@@ -91,7 +93,7 @@ public final class UpstreamTexts {
     public static boolean isDecision(Answer refused) {
         Refusal refusal = refusal(refused.text());
         return switch (refusal.by()) {
-            case WEBHOOK -> true;
+            case WEBHOOK, ODD_WEBHOOK -> true;
             case VALIDATING_POLICY, MUTATING_POLICY ->
                     !refused.text()
                             .split(" denied request", 2)[1]

@@ -23,9 +23,9 @@ import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.directory.Staging;
 import io.jarnetes.launcher.directory.StatusFile;
 import io.jarnetes.launcher.directory.Swap;
-import io.jarnetes.launcher.observe.HealthCheck;
+import io.jarnetes.launcher.observe.ObservedMember;
+import io.jarnetes.launcher.observe.Observer;
 import io.jarnetes.launcher.text.UserException;
-import io.jarnetes.text.pem.TlsException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -231,11 +231,10 @@ public final class ClusterSnapshots {
     }
 
     private long servedRevision() {
-        try {
-            return HealthCheck.of(dir, remembered).revision();
-        } catch (UserException | IllegalStateException | TlsException e) {
-            // Damaged certificates mustn't prevent a restore, whose margin covers unknown writes.
-            return 0;
+        // A member that doesn't tell counts as 0. The margin of a restore covers unknown writes.
+        try (Observer observer = Observer.of(dir)) {
+            return observer.each(observer.members(), ObservedMember::revision).stream()
+                    .reduce(0L, Math::max);
         }
     }
 

@@ -3,7 +3,6 @@ package io.jarnetes.launcher.staticpods;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.output.Sentence;
-import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.ComponentStatus.State;
@@ -14,7 +13,6 @@ import io.jarnetes.launcher.cluster.Components;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.MemberSlot;
 import io.jarnetes.launcher.directory.Policy;
-import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.manifests.Manifest;
 import io.jarnetes.launcher.manifests.ManifestReview;
 import io.jarnetes.launcher.manifests.ManifestWriter;
@@ -23,7 +21,7 @@ import io.jarnetes.launcher.network.ApiProbe;
 import io.jarnetes.launcher.observe.ComponentHealth;
 import io.jarnetes.launcher.observe.HealthCheck;
 import io.jarnetes.launcher.observe.LeaderLease;
-import io.jarnetes.launcher.observe.Survey;
+import io.jarnetes.launcher.observe.Observer;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
 import io.jarnetes.launcher.timeout.StopSignal;
@@ -325,11 +323,11 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
         }
         probedNanos = System.nanoTime();
         boolean unconfirmed = false;
-        try (Survey survey = new Survey(manifests.dir(), Remembered.read(manifests.dir()))) {
-            for (ComponentHealth row : HealthCheck.rows(survey)) {
+        try (Observer observer = Observer.of(manifests.dir())) {
+            for (ComponentHealth row : new HealthCheck(observer).rows()) {
                 Active each = asked.get(row.name());
                 if (each != null && each.runs()) {
-                    boolean works = row.healthy() && editsWork(each, survey);
+                    boolean works = row.healthy() && editsWork(each, observer);
                     unconfirmed |= !works;
                     probed(each, row, works);
                 }
@@ -342,25 +340,22 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
      * A health check isn't enough to accept an edit: an API server can pass it and refuse all
      * writes, and a Lease may still be fresh from the run before the edit.
      */
-    private boolean editsWork(Active pod, Survey survey) {
+    private boolean editsWork(Active pod, Observer observer) {
         Manifest manifest = pod.manifest();
         if (new ManifestReview(manifests).recentEdits(manifest).isEmpty()) {
             return true;
         }
-        if (manifest.lacksEncryption() && !survey.get(ApiProbe.READS_SECRETS).ok()) {
+        if (manifest.lacksEncryption() && !observer.get(ApiProbe.READS_SECRETS).ok()) {
             return false;
         }
         Instant started = Objects.requireNonNull(pod.run()).started();
         List<String> leases =
                 LeaderLease.COMPONENTS.stream()
                         .filter(name -> List.of(name, "kube-apiserver").contains(manifest.key()))
-                        .filter(survey.options().components()::holdsLease)
+                        .filter(observer.options().components()::holdsLease)
                         .toList();
         return leases.isEmpty()
-                || leases.stream()
-                        .map(name -> LeaderLease.of(survey.get(LeaderLease.path(name))))
-                        .flatMap(lease -> KubeObject.time(lease.renewTime()).stream())
-                        .anyMatch(started::isBefore);
+                || leases.stream().anyMatch(name -> observer.isRenewed(name, started));
     }
 
     private synchronized void probed(Active each, ComponentHealth row, boolean works) {

@@ -1,106 +1,66 @@
 package io.jarnetes.launcher.status;
 
-import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.launcher.advice.Cures;
 import io.jarnetes.launcher.advice.Finding;
-import io.jarnetes.launcher.network.Answer;
+import io.jarnetes.launcher.observe.UpstreamTexts.Refusal;
+import io.jarnetes.launcher.observe.UpstreamTexts.Refuser;
+import io.jarnetes.launcher.text.Command;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
+import java.util.Optional;
 
 /**
- * Finds dead webhooks, and the rules that refuse the {@link Trials}. A rule is a finding if it
- * stops the components' own writes, and only a restriction if it refuses new workloads.
+ * Finds dead webhooks, and the rules that refuse dry runs. A rule is a finding if it stops the
+ * components' own writes, and only a restriction if it refuses new workloads.
  */
 final class AdmissionCheck {
 
-    private static final String GROUP = "/apis/admissionregistration.k8s.io/v1/";
-    private static final String MUTATING = GROUP + "mutatingwebhookconfigurations";
-    private static final String MUTATING_BINDINGS = GROUP + "mutatingadmissionpolicybindings";
-    private static final String VALIDATING = GROUP + "validatingwebhookconfigurations";
-
-    static final List<String> PATHS =
-            List.of(
-                    MUTATING,
-                    VALIDATING,
-                    MUTATING_BINDINGS,
-                    GROUP + "validatingadmissionpolicybindings");
-
     private final Evidence seen;
     private final Findings found;
-    private final List<Webhook> webhooks = new ArrayList<>();
-    private final Map<List<String>, Finding> blamed = new HashMap<>();
+    private final Map<List<Command>, Finding> blamed = new HashMap<>();
     private Map<String, String> podSelector = Map.of();
 
     AdmissionCheck(Evidence seen, Findings found) {
         this.seen = seen;
         this.found = found;
-        for (String path : List.of(MUTATING, VALIDATING)) {
-            for (ObjectNode configuration : seen.survey().get(path).items()) {
-                String kind = path.substring(GROUP.length(), path.length() - 1);
-                for (JsonNode webhook : Trees.items(configuration, "webhooks")) {
-                    webhooks.add(new Webhook(kind, Trees.name(configuration), webhook));
-                }
-            }
-        }
     }
 
     void tryWrites() {
-        boolean hooks = false;
-        for (String path : PATHS) {
-            hooks |= !seen.survey().get(path).items().isEmpty();
-        }
-        Trials trials = new Trials(seen);
-        List<Trials.Trial> creations = trials.creations(Trials.PLAIN, hooks);
-        List<Trials.Trial> all = new ArrayList<>(hooks ? trials.others() : List.of());
-        Answer denial = firstDenial(creations);
-        if (denial != null) {
-            found.addRestriction("a plain Deployment in default is refused: " + denial.text());
+        ApiFacts.DryRuns runs = seen.api().dryRuns(false);
+        List<Trial> all = new ArrayList<>(runs.updates());
+        Optional<Trial> denial = runs.creations().stream().filter(Trial::deniedByRule).findFirst();
+        if (denial.isPresent()) {
+            found.addRestriction(
+                    "a plain Deployment in default is refused: " + denial.get().text());
             // A Pod that satisfies the rule may reach a broken webhook behind it.
-            creations = trials.creations(Trials.RESTRICTED, hooks);
+            runs = seen.api().dryRuns(true);
         }
-        creations.stream()
-                .filter(trial -> trial.passed() || !trial.deniedByRule())
-                .forEach(all::add);
-        List<Trials.Trial> unexplained = new ArrayList<>();
-        for (Trials.Trial trial : all) {
+        podSelector = runs.podSelector();
+        all.addAll(runs.creations().stream().filter(trial -> !trial.deniedByRule()).toList());
+        List<Trial> unexplained = new ArrayList<>();
+        for (Trial trial : all) {
             if (!trial.passed() && !blame(trial)) {
                 unexplained.add(trial);
-            } else if (trial.effect().equals(Trials.POD)) {
-                podSelector = Trees.map(trial.answer().join().json(), "spec", "nodeSelector");
             }
         }
         if (!unexplained.isEmpty()
                 && found.isEmpty()
                 && seen.table().healthy()
-                && seen.wasReady()) {
-            Trials.Trial first = unexplained.getFirst();
+                && seen.cluster().wasReady()) {
+            Trial first = unexplained.getFirst();
             // The API server creates missing system namespaces when it starts.
-            String command =
-                    first.lacksNamespace()
-                            ? seen.cures().jarnetes("member", "restart", "kube-apiserver")
-                            : seen.cures().logs("kube-apiserver");
+            Command command =
+                    first.refusal().by() == Refuser.MISSING_NAMESPACE
+                            ? Command.jarnetes("member", "restart", "kube-apiserver")
+                            : Cures.logs("kube-apiserver");
             found.add(
-                    new Finding(
-                            "write-refused",
-                            "the API server refuses a write: " + first.answer().join().text(),
+                    Kind.WRITE_REFUSED.of(
+                            "the API server refuses a write: " + first.text(),
                             List.of(first.effect()),
                             List.of(command)));
         }
-    }
-
-    private static @Nullable Answer firstDenial(List<Trials.Trial> trials) {
-        for (Trials.Trial trial : trials) {
-            if (!trial.passed() && trial.deniedByRule()) {
-                return trial.answer().join();
-            }
-        }
-        return null;
     }
 
     /** The node selector that admission gives a new Pod. */
@@ -109,72 +69,53 @@ final class AdmissionCheck {
     }
 
     /** Reports the webhook, policy or quota that refused a write; false if the error names none. */
-    private boolean blame(Trials.Trial trial) {
-        String text = trial.answer().join().text();
-        Matcher webhook =
-                Pattern.compile("(failed calling|admission) webhook \"(.*?)\".*").matcher(text);
-        if (webhook.find()) {
-            // Names are unique only within a configuration.
-            List<Webhook> named =
-                    webhooks.stream().filter(each -> each.name().equals(webhook.group(2))).toList();
-            List<Webhook> dead =
-                    named.stream()
-                            .filter(each -> each.whyUnreachable(seen.survey()).isPresent())
-                            .toList();
-            (dead.isEmpty() ? named : dead).forEach(each -> blame(each, webhook.group(), trial));
-            return !named.isEmpty();
+    private boolean blame(Trial trial) {
+        Refusal refusal = trial.refusal();
+        switch (refusal.by()) {
+            case WEBHOOK, BROKEN_WEBHOOK, ODD_WEBHOOK -> {
+                return blameWebhooks(refusal, trial);
+            }
+            case VALIDATING_POLICY -> blamePolicy("validatingadmissionpolicy", refusal, trial);
+            case MUTATING_POLICY -> blamePolicy("mutatingadmissionpolicy", refusal, trial);
+            case QUOTA -> blameQuota(refusal, trial);
+            case AUTHORIZATION, MISSING_ACCOUNT, MISSING_NAMESPACE, OTHER -> {
+                return false;
+            }
         }
-        Matcher policy =
-                Pattern.compile(
-                                "(ValidatingAdmissionPolicy|policy) ['\"](.*?)['\"](?: with binding '(.*?)')? denied request.*")
-                        .matcher(text);
-        if (policy.find()) {
-            String kind =
-                    policy.group(1).equals("policy")
-                            ? "mutatingadmissionpolicy"
-                            : "validatingadmissionpolicy";
-            String binding = policy.group(3);
-            String command =
-                    binding == null
-                            ? seen.cures().kubectl("delete", kind, policy.group(2))
-                            : seen.cures().kubectl("delete", kind + "binding", binding);
-            add(
-                    new Finding(
-                            "admission-policy",
-                            policy.group(),
-                            List.of(trial.effect()),
-                            List.of(command)),
-                    trial.awaited());
-            return true;
-        }
-        Matcher quota = Pattern.compile("(?:exceeded|failed) quota: ([^,:]+).*").matcher(text);
-        if (quota.find()) {
-            add(
-                    new Finding(
-                            "quota",
-                            "a ResourceQuota of the namespace default refuses a component's write: "
-                                    + quota.group(),
-                            List.of(trial.effect()),
-                            List.of(
-                                    seen.cures()
-                                            .kubectl(
-                                                    "delete",
-                                                    "resourcequota",
-                                                    quota.group(1),
-                                                    "-n",
-                                                    "default"))),
-                    trial.awaited());
-            return true;
-        }
-        return false;
+        return true;
     }
 
-    private void blame(Webhook webhook, String message, Trials.Trial trial) {
+    private boolean blameWebhooks(Refusal refusal, Trial trial) {
+        // Names are unique only within a configuration.
+        List<Webhook> named =
+                seen.api().webhooks().stream()
+                        .filter(each -> each.name().equals(refusal.name()))
+                        .toList();
+        List<Webhook> dead = named.stream().filter(Webhook::isDead).toList();
         // On real workers, the webhook's own Pods may be about to start.
-        boolean mayHeal =
-                seen.survey().options().workers().enabled() && !message.endsWith("not found");
-        String why = webhook.whyUnreachable(seen.survey()).orElse("refuses requests: " + message);
-        add(webhook.finding(why, trial.effect(), seen.cures()), trial.awaited() && !mayHeal);
+        boolean mayHeal = seen.cluster().setup().workers() && !refusal.lacksService();
+        for (Webhook each : dead.isEmpty() ? named : dead) {
+            add(each.finding(refusal.text(), trial.effect(), seen), trial.awaited() && !mayHeal);
+        }
+        return !named.isEmpty();
+    }
+
+    private void blamePolicy(String kind, Refusal refusal, Trial trial) {
+        String binding = refusal.binding();
+        Command delete =
+                binding == null
+                        ? seen.kubectl("delete", kind, refusal.name())
+                        : seen.kubectl("delete", kind + "binding", binding);
+        List<String> effects = List.of(trial.effect());
+        add(Kind.ADMISSION_POLICY.of(refusal.text(), effects, List.of(delete)), trial.awaited());
+    }
+
+    private void blameQuota(Refusal refusal, Trial trial) {
+        String cause =
+                "a ResourceQuota of the namespace default refuses a component's write: "
+                        + refusal.text();
+        Command delete = seen.kubectl("delete", "resourcequota", refusal.name(), "-n", "default");
+        add(Kind.QUOTA.of(cause, List.of(trial.effect()), List.of(delete)), trial.awaited());
     }
 
     /** Merges the findings about one rule, whose message may differ for each write. */
@@ -186,11 +127,11 @@ final class AdmissionCheck {
     /** Reports the unreachable webhooks that none of the dry runs has called. */
     void deadWebhooks() {
         String effect = "the writes that it checks fail until its server runs, or it is deleted";
-        for (Webhook webhook : webhooks) {
-            webhook.whyUnreachable(seen.survey())
-                    .map(why -> webhook.finding(why, effect, seen.cures()))
-                    .filter(finding -> !blamed.containsKey(finding.commands()))
-                    .ifPresent(finding -> add(finding, false));
+        for (Webhook webhook : seen.api().webhooks()) {
+            Finding finding = webhook.finding("", effect, seen);
+            if (webhook.isDead() && !blamed.containsKey(finding.commands())) {
+                add(finding, false);
+            }
         }
     }
 }

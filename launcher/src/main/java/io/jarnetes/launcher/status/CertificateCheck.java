@@ -1,11 +1,10 @@
 package io.jarnetes.launcher.status;
 
-import io.jarnetes.launcher.advice.Cures;
 import io.jarnetes.launcher.advice.Finding;
-import io.jarnetes.launcher.keys.ClusterPki;
+import io.jarnetes.launcher.text.Command;
 import io.jarnetes.pki.PkiCheck;
-import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Finds keys, certificates and kubeconfigs that don't work, from the files alone. */
@@ -16,19 +15,9 @@ final class CertificateCheck {
 
     private CertificateCheck() {}
 
-    /**
-     * @param thorough whether to verify every signature, which is too slow for a healthy cluster
-     */
-    static List<Finding> findings(Path dir, boolean thorough) {
-        ClusterPki cluster = ClusterPki.ofLastStart(dir);
-        List<PkiCheck.Fault> faults = cluster.faults(thorough);
-        if (!faults.isEmpty()) {
-            // Check again, in case a key and its certificate were being replaced.
-            faults.forEach(fault -> cluster.directory().awaitReplacement(fault.owner()));
-            faults = cluster.faults(true);
-        }
+    static Optional<Finding> finding(List<PkiCheck.Fault> faults) {
         if (faults.isEmpty()) {
-            return List.of();
+            return Optional.empty();
         }
         List<PkiCheck.Fault> shown = faults.stream().limit(MOST_SHOWN).toList();
         String cause =
@@ -36,22 +25,17 @@ final class CertificateCheck {
                         + (faults.size() > MOST_SHOWN
                                 ? "; and " + (faults.size() - MOST_SHOWN) + " more"
                                 : "");
-        Cures cures = new Cures(dir);
-        return List.of(
-                EncryptionCheck.withLostKeys(
-                        dir,
-                        new Finding(
-                                "certificate",
-                                cause,
-                                shown.stream()
-                                        .map(fault ->
-                                                effect(fault.owner())
-                                                        + ", now or after the next restart")
-                                        .distinct()
-                                        .toList(),
-                                List.of(
-                                        cures.jarnetes("pki", "repair"),
-                                        cures.jarnetes("member", "restart")))));
+        return Optional.of(
+                Kind.CERTIFICATE.of(
+                        cause,
+                        shown.stream()
+                                .map(fault ->
+                                        effect(fault.owner()) + ", now or after the next restart")
+                                .distinct()
+                                .toList(),
+                        List.of(
+                                Command.jarnetes("pki", "repair"),
+                                Command.jarnetes("member", "restart"))));
     }
 
     private static String effect(String owner) {

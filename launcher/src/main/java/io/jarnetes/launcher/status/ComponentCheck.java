@@ -2,13 +2,17 @@ package io.jarnetes.launcher.status;
 
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.ComponentStatus.State;
-import io.jarnetes.launcher.advice.Finding;
+import io.jarnetes.launcher.advice.Cures;
 import io.jarnetes.launcher.cluster.Switches;
 import io.jarnetes.launcher.cluster.WorkerLines;
+import io.jarnetes.launcher.directory.Fault;
 import io.jarnetes.launcher.directory.MemberSlot;
+import io.jarnetes.launcher.directory.StatusFile;
+import io.jarnetes.launcher.text.Command;
 import io.jarnetes.node.ControlPlaneNode;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Finds components that were stopped or broken on purpose, or that end by themselves. */
 record ComponentCheck(Evidence seen, Findings found) {
@@ -20,12 +24,13 @@ record ComponentCheck(Evidence seen, Findings found) {
      * Reports components that were stopped on purpose. {@link MemberCheck} covers etcd's members.
      */
     void stopped() {
-        for (ComponentStatus status : seen.statuses()) {
-            if (!MemberSlot.isName(status.name())) {
-                onPurpose(status.name(), effect(status.name()), true);
+        for (StatusFile.Entry entry : seen.cluster().ended()) {
+            String name = entry.status().name();
+            if (!MemberSlot.isName(name)) {
+                onPurpose(name, effect(name), true);
             }
         }
-        for (String name : seen.faults().keySet()) {
+        for (String name : seen.cluster().faults().keySet()) {
             if (!MemberSlot.isName(name) && !found.explains(Switches.NODES)) {
                 onPurpose(
                         name, "Pods on it don't start, and are evicted after some minutes", false);
@@ -35,9 +40,10 @@ record ComponentCheck(Evidence seen, Findings found) {
 
     /** Reports components that have crashed, except etcd's members. */
     void crashed() {
-        for (ComponentStatus status : seen.statuses()) {
-            if (!MemberSlot.isName(status.name()) && !isVictim(status)) {
-                crashed(status.name(), effect(status.name()), true);
+        for (StatusFile.Entry entry : seen.cluster().ended()) {
+            String name = entry.status().name();
+            if (!MemberSlot.isName(name) && !seen.isVictim(name)) {
+                crashed(name, effect(name), true);
             }
         }
     }
@@ -53,49 +59,33 @@ record ComponentCheck(Evidence seen, Findings found) {
         }
         found.explain(name);
         found.add(
-                new Finding(
-                        "component-failed",
-                        name + " has ended: " + status.lastReason(),
+                Kind.COMPONENT_FAILED.of(
+                        name + " has ended: " + seen.lastError(name),
                         List.of(effect),
-                        List.of(
-                                seen.cures().logs(name),
-                                seen.cures().jarnetes("member", "start", name))),
+                        List.of(Cures.logs(name), Command.jarnetes("member", "start", name))),
                 needed && (failed || status.restarts() >= CRASH_LOOP_RESTARTS));
     }
 
     void onPurpose(String name, String effect, boolean needed) {
-        String words = seen.fault(name);
-        if (seen.status(name).state() == State.STOPPED && !words.contains("killed")) {
-            words = words.isEmpty() ? "stopped" : "stopped and " + words;
+        Set<Fault> faults = new TreeSet<>(seen.fault(name));
+        if (seen.status(name).state() == State.STOPPED && !faults.contains(Fault.KILLED)) {
+            faults.add(Fault.STOPPED);
         }
-        if (words.isEmpty() || found.explains(name)) {
+        if (faults.isEmpty() || found.explains(name)) {
             return;
         }
-        List<String> commands =
-                Stream.of(words.split(" and "))
-                        .map(fault -> seen.cures().jarnetes("member", opposite(fault), name))
+        List<Command> commands =
+                faults.stream()
+                        .map(fault -> Command.jarnetes("member", fault.undo().word(), name))
                         .toList();
-        String cause = "%s was %s on purpose".formatted(name, words);
-        if (words.startsWith("slowed")) {
-            seen.table().remark("%s; `%s` undoes that".formatted(cause, commands.getFirst()));
+        String cause = "%s was %s on purpose".formatted(name, Fault.words(faults));
+        if (faults.equals(Set.of(Fault.SLOWED))) {
+            String undo = seen.prompt().line(commands.getFirst());
+            seen.table().remark("%s; `%s` undoes that".formatted(cause, undo));
         } else {
             found.explain(name);
-            found.add(new Finding("fault", cause, List.of(effect), commands), needed);
+            found.add(Kind.FAULT.of(cause, List.of(effect), commands), needed);
         }
-    }
-
-    /** Whether the component ended only because another one was unavailable. */
-    static boolean isVictim(ComponentStatus status) {
-        return status.lastReason().matches("(?is).*(leaderelection lost|does not answer).*");
-    }
-
-    private static String opposite(String fault) {
-        return switch (fault) {
-            case "stopped", "killed" -> "start";
-            case "paused" -> "unpause";
-            case "cut off" -> "connect";
-            default -> "unslow";
-        };
     }
 
     static String effect(String component) {

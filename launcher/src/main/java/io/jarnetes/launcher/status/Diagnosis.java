@@ -1,119 +1,72 @@
 package io.jarnetes.launcher.status;
 
-import io.jarnetes.kubemodel.Json;
+import io.jarnetes.launcher.advice.Cures;
 import io.jarnetes.launcher.advice.Finding;
-import io.jarnetes.launcher.challenge.files.ChallengeFiles;
-import io.jarnetes.launcher.challenge.running.Symptoms;
-import io.jarnetes.launcher.directory.MemberData;
-import io.jarnetes.launcher.directory.Remembered;
-import io.jarnetes.launcher.keys.ClusterPki;
-import io.jarnetes.launcher.manifests.Manifests;
-import io.jarnetes.launcher.network.ApiProbe;
+import io.jarnetes.launcher.directory.Prompt;
 import io.jarnetes.launcher.observe.ComponentHealth;
-import io.jarnetes.launcher.observe.MemberAnswers;
-import io.jarnetes.launcher.observe.Survey;
-import java.nio.file.Path;
+import io.jarnetes.launcher.text.Command;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * What is wrong with a running cluster at one moment. The layers are checked from the bottom up:
  * certificates, etcd, the API server, and its clients. What fails above a broken layer is an
- * effect, and not a finding of its own. On a challenge's cluster, callers get only {@link
- * Symptoms}.
+ * effect, and not a finding of its own.
  */
 public final class Diagnosis {
 
     private final Findings found = new Findings();
     private final Evidence seen;
+    private final EncryptionCheck encryption;
 
     private Diagnosis(Evidence seen) {
         this.seen = seen;
+        this.encryption = new EncryptionCheck(seen.cluster(), seen.etcd());
     }
 
     /**
-     * Diagnoses the cluster that runs on a data directory. Silent components make this take
-     * seconds. It opens no file that the cluster has locked, so the cluster's own process may call
-     * it.
+     * @param prompt writes the commands that are part of a sentence
      */
-    public static Diagnosis of(Path dir) {
-        return of(dir, false);
-    }
-
-    private static Diagnosis of(Path dir, boolean membersData) {
-        CompletableFuture<List<Finding>> files =
-                Survey.aside(() -> CertificateCheck.findings(dir, false));
-        try (Survey survey = new Survey(dir, Remembered.read(dir))) {
-            survey.prefetch(ObjectCheck.PATHS);
-            survey.prefetch(AdmissionCheck.PATHS);
-            Diagnosis diagnosis = new Diagnosis(Evidence.gather(dir, survey));
-            diagnosis.check(
-                    diagnosis.table().healthy()
-                            ? files.join()
-                            : CertificateCheck.findings(dir, true),
-                    membersData);
-            return diagnosis;
-        }
+    public static Diagnosis of(Facts facts, Prompt prompt) {
+        Diagnosis diagnosis = new Diagnosis(Evidence.of(facts, prompt));
+        diagnosis.check();
+        return diagnosis;
     }
 
     /**
      * Checks only the files in {@code pki} and, if they are intact, whether the stored values can
-     * be decrypted. Finds nothing in a challenge.
+     * be decrypted.
      */
-    public static List<Finding> ofKeys(Path dir) {
-        if (ChallengeFiles.isChallenge(dir)) {
-            return List.of();
-        }
-        List<Finding> files = CertificateCheck.findings(dir, false);
-        return files.isEmpty() ? EncryptionCheck.inEtcd(dir) : files;
+    public static Optional<Finding> ofKeys(Facts facts) {
+        EncryptionCheck encryption = new EncryptionCheck(facts.cluster(), facts.etcd());
+        return CertificateCheck.finding(facts.cluster().certificateFaults(false))
+                .map(encryption::withLostKeys)
+                .or(() -> encryption.storedValues(false));
     }
 
-    /**
-     * Also compares the members' databases. The cluster's own process must not call this, because
-     * it would lose its file locks.
-     */
-    public static Diagnosis withMembersData(Path dir) {
-        Thread.ofPlatform().daemon().start(() -> warmUp(dir));
-        return of(dir, true);
-    }
-
-    /** Preloads the classes for JSON and file locks, which takes as long as all TLS handshakes. */
-    private static void warmUp(Path dir) {
-        var _ = Json.bytes(Json.parse("{}"));
-        // Taking this lock is safe: a member that starts meanwhile waits for it.
-        var _ = MemberData.isInUse(dir.resolve("etcd-1"));
-    }
-
-    private void check(List<Finding> certificates, boolean membersData) {
-        for (Finding finding : certificates) {
+    private void check() {
+        Optional<Finding> certificates =
+                CertificateCheck.finding(seen.cluster().certificateFaults(!table().healthy()));
+        if (certificates.isPresent()) {
             rescueLastCopy();
             found.add(
-                    finding,
-                    !ClusterPki.ofLastStart(seen.cures().dir()).blockingFaults(true).isEmpty());
+                    encryption.withLostKeys(certificates.get()),
+                    seen.cluster().certificatesBlock());
         }
         boolean certificatesWork = !found.blocked();
-        Optional<Manifests> manifests = Manifests.of(seen.cures().dir());
-        if (manifests.isPresent()) {
-            new ManifestCheck(seen, found, manifests.get()).run(certificatesWork);
-        }
+        ManifestCheck manifests = new ManifestCheck(seen, found);
+        manifests.run(certificatesWork);
         if (!found.blocked()) {
-            checkServers(membersData);
-        } else if (certificatesWork
-                && seen.survey().lines().voters().stream().noneMatch(found::explains)) {
+            checkServers();
+        } else if (certificatesWork && seen.voters().stream().noneMatch(found::explains)) {
             // etcd doesn't depend on the other components, so their manifests can't explain its
             // faults.
-            new MemberCheck(seen, found, new ComponentCheck(seen, found)).run(membersData);
+            new MemberCheck(seen, found, new ComponentCheck(seen, found)).run();
         }
-        if (manifests.isPresent() && found.isEmpty()) {
-            new ManifestCheck(seen, found, manifests.get()).explainClients();
+        if (found.isEmpty()) {
+            manifests.explainClients();
         }
         reportUnexplained();
-        if (ChallengeFiles.isChallenge(seen.cures().dir())) {
-            table().dropRemarks();
-            // Keep the manifest warnings: students must learn when an edit has no effect.
-            manifests.ifPresent(all -> new ManifestCheck(seen, found, all).warn(all.files()));
-        }
     }
 
     /**
@@ -121,37 +74,33 @@ public final class Diagnosis {
      * first.
      */
     private void rescueLastCopy() {
-        List<MemberAnswers> members = seen.survey().members();
-        if (members.stream().noneMatch(each -> MemberData.exists(each.member().folder()))) {
+        List<String> members = seen.members();
+        if (members.stream().noneMatch(each -> seen.etcd().hasWal(each))) {
             members.stream()
-                    .filter(MemberAnswers::answers)
+                    .filter(seen::answers)
                     .findFirst()
-                    .map(new MemberRepairs(seen, ListedMembers.newest(members))::rescue)
+                    .map(new MemberRepairs(seen)::rescue)
                     .ifPresent(found::add);
         }
     }
 
-    private void checkServers(boolean membersData) {
-        Survey survey = seen.survey();
+    private void checkServers() {
+
         ComponentCheck components = new ComponentCheck(seen, found);
         // Don't ask a silent API server again: each request would wait for its time-out.
-        boolean answers = survey.get(Survey.NODES).code() != 0;
-        boolean etcdWorks = new MemberCheck(seen, found, components).run(membersData);
+        boolean answers = seen.api().answers();
+        boolean etcdWorks = new MemberCheck(seen, found, components).run();
         if (!found.blocked()) {
             new EtcdRefusals(seen, found).run();
         }
         boolean serves = answers && etcdWorks && !found.blocked();
         ObjectCheck objects = new ObjectCheck(seen, found);
-        for (Finding finding :
-                EncryptionCheck.findings(seen, serves ? objects.errors() : List.of())) {
-            found.add(finding, EncryptionCheck.blocks(seen));
-            found.explain("kube-apiserver");
-        }
+        encryption.run(seen, found, serves ? seen.api().unreadable() : List.of());
         components.stopped();
         if (serves) {
             objects.unreadable();
         }
-        if (serves && survey.get(ApiProbe.READY).ok()) {
+        if (serves && seen.apiIsReady()) {
             objects.rbac();
             AdmissionCheck admission = new AdmissionCheck(seen, found);
             admission.tryWrites();
@@ -181,24 +130,23 @@ public final class Diagnosis {
         List<ComponentHealth> rest = unexplained();
         if (!rest.isEmpty()) {
             ComponentHealth first = rest.getFirst();
+            Kind kind = seen.cluster().wasReady() ? Kind.COMPONENT_UNHEALTHY : Kind.STARTING;
             found.add(
-                    new Finding(
-                            seen.wasReady() ? "component-unhealthy" : "starting",
-                            (seen.wasReady()
+                    kind.of(
+                            (seen.cluster().wasReady()
                                             ? "%s isn't healthy (%s); its log may say why"
                                             : "the start still waits for %s (%s)")
                                     .formatted(first.name(), first.health()),
                             rest.size() > 1
                                     ? List.of(notWorking(rest.subList(1, rest.size())))
                                     : List.of(),
-                            List.of(seen.cures().logs(first.component()))));
-        } else if (found.isEmpty() && !seen.wasReady()) {
+                            List.of(Cures.logs(first.component()))));
+        } else if (found.isEmpty() && !seen.cluster().wasReady()) {
             found.add(
-                    new Finding(
-                            "starting",
+                    Kind.STARTING.of(
                             "the cluster isn't ready yet",
                             List.of(),
-                            List.of(seen.cures().jarnetes("env", "--wait", "60"))));
+                            List.of(Command.jarnetes("env", "--wait", "60"))));
         }
     }
 
@@ -223,39 +171,30 @@ public final class Diagnosis {
 
     /** Everything that is wrong, the root cause first; empty for a healthy cluster. */
     public List<Finding> findings() {
-        return shown(found.all(), ChallengeFiles.isChallenge(seen.cures().dir()));
+        return List.copyOf(found.all());
     }
 
     /**
      * What keeps new workloads from running although the cluster works as it was told to, such as a
-     * quota, a policy or a taint. Empty in a challenge, where it could be the answer.
+     * quota, a policy or a taint.
      */
     public List<String> restrictions() {
-        return ChallengeFiles.isChallenge(seen.cures().dir())
-                ? List.of()
-                : List.copyOf(found.restrictions());
+        return List.copyOf(found.restrictions());
     }
 
     /** The findings that keep the cluster from becoming ready until somebody repairs it. */
     public List<Finding> causes() {
-        // A start that stalls before a challenge's set-up has nothing to hide.
-        return shown(
-                found.all().stream().filter(found::blocks).toList(),
-                ChallengeFiles.isBuilt(seen.cures().dir()));
+        return found.all().stream().filter(found::blocks).toList();
     }
 
-    private List<Finding> shown(List<Finding> findings, boolean onlySymptoms) {
-        if (findings.isEmpty()) {
-            return List.of();
-        }
-        Path dir = seen.cures().dir();
-        return onlySymptoms
-                ? List.of(Symptoms.ofComponents(dir, table().rows()))
-                : findings.stream().map(seen.cures()::connected).toList();
+    /** Drops the remarks and restrictions, except the warnings that an edit has no effect. */
+    public void dropExplanations() {
+        found.restrictions().clear();
+        table().dropRemarks();
+        seen.cluster().manifestWarnings().forEach(table()::remark);
     }
 
     public StatusTable table() {
         return seen.table();
     }
 }
-

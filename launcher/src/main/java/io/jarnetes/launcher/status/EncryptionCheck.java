@@ -1,160 +1,126 @@
 package io.jarnetes.launcher.status;
 
-import io.jarnetes.apiserver.server.storage.codec.StoredValues;
-import io.jarnetes.launcher.advice.Cures;
 import io.jarnetes.launcher.advice.Finding;
-import io.jarnetes.launcher.directory.Remembered;
-import io.jarnetes.launcher.keys.ClusterPki;
-import io.jarnetes.launcher.keys.EncryptionFiles;
-import io.jarnetes.launcher.keys.UnreadableValues;
-import io.jarnetes.launcher.network.ApiProbe;
-import io.jarnetes.launcher.observe.MemberAnswers;
+import io.jarnetes.launcher.status.ApiFacts.Unreadable;
+import io.jarnetes.launcher.status.ClusterFacts.KeyContent;
+import io.jarnetes.launcher.status.ClusterFacts.KeyFiles;
+import io.jarnetes.launcher.status.EtcdFacts.Undecrypted;
+import io.jarnetes.launcher.text.Command;
 import io.jarnetes.text.GoQuote;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds an encryption configuration that is invalid, or that can't read what etcd holds. */
-final class EncryptionCheck {
+record EncryptionCheck(ClusterFacts cluster, EtcdFacts etcd) {
 
-    private static final String KIND = "encryption";
     private static final String REQUESTS_FAIL =
             "reading or listing these objects fails, now or after the next restart";
     private static final String DELETION =
             "without the key, the repair deletes these objects; if kubectl can still read them, save them first";
 
-    private final Path dir;
-    private final EncryptionFiles files;
-    private final Cures cures;
-
-    private EncryptionCheck(Path dir, EncryptionFiles files) {
-        this.dir = dir;
-        this.files = files;
-        this.cures = new Cures(dir);
-    }
-
     /**
-     * @param errors the API server's errors for values that it can't read. With AES-CBC, a wrong
-     *     key sometimes shows only as a value that can't be decoded
+     * @param unreadable the values that the API server can't read. With AES-CBC, a wrong key
+     *     sometimes shows only as a value that can't be decoded
      */
-    static List<Finding> findings(Evidence seen, List<String> errors) {
-        Path dir = seen.cures().dir();
-        Remembered remembered = Remembered.read(dir);
-        EncryptionFiles files = new EncryptionFiles(dir, remembered);
-        boolean suspected = String.join("\n", errors).contains("unable to transform key");
+    void run(Evidence seen, Findings found, List<Unreadable> unreadable) {
         boolean askEtcd =
-                (!errors.isEmpty() || !files.isCheckedByApiServer())
-                        && seen.survey().members().stream().anyMatch(MemberAnswers::answers);
-        boolean inOtherContainer =
-                !files.inUse().startsWith(dir) && remembered.process().elsewhere();
-        if ((seen.table().healthy() && !askEtcd) || inOtherContainer) {
-            return List.of();
+                (!unreadable.isEmpty() || !files().checkedByApiServer())
+                        && seen.members().stream().anyMatch(seen::answers);
+        if ((seen.table().healthy() && !askEtcd) || files().elsewhere()) {
+            return;
         }
-        EncryptionCheck check = new EncryptionCheck(dir, files);
-        return EncryptionFiles.fault(files.inUse())
-                .map(check::invalidFile)
-                .or(() -> askEtcd ? check.storedValues(suspected) : Optional.empty())
-                .stream()
-                .toList();
+        KeyContent content = cluster.keyContent();
+        boolean invalid = !content.fault().isEmpty();
+        boolean suspected = !unreadable.stream().allMatch(Unreadable::undecodable);
+        Optional<Finding> finding =
+                invalid
+                        ? Optional.of(invalidFile(content.fault()))
+                        : askEtcd ? storedValues(suspected) : Optional.empty();
+        if (finding.isPresent()) {
+            // Unreadable Secrets alone don't prevent readiness.
+            found.add(finding.get(), !content.onlySecrets() || (invalid && !seen.apiIsReady()));
+            found.explain("kube-apiserver");
+        }
     }
 
-    /** Whether a finding prevents readiness. Unreadable Secrets alone don't. */
-    static boolean blocks(Evidence seen) {
-        EncryptionFiles files = EncryptionFiles.of(seen.cures().dir());
-        return !files.onlySecrets()
-                || (!seen.survey().get(ApiProbe.READY).ok()
-                        && EncryptionFiles.fault(files.inUse()).isPresent());
-    }
-
-    static List<Finding> inEtcd(Path dir) {
-        return new EncryptionCheck(dir, EncryptionFiles.of(dir))
-                .storedValues(false).stream().toList();
+    private KeyFiles files() {
+        return cluster.keyFiles();
     }
 
     private Finding invalidFile(String fault) {
         String effect = "the API server can't start with this file";
-        if (!files.inUse().equals(files.usual())) {
-            return new Finding(
-                    KIND, fault, List.of(effect + "; correct your file first"), List.of(restart()));
+        if (!files().inUse().equals(files().usual())) {
+            return Kind.ENCRYPTION.of(
+                    fault, List.of(effect + "; correct your file first"), List.of(restart()));
         }
         return withLostKeys(
-                dir,
-                new Finding(
-                        KIND,
+                Kind.ENCRYPTION.of(
                         fault,
                         List.of(effect),
-                        List.of(cures.jarnetes("pki", "repair"), restart())));
+                        List.of(Command.jarnetes("pki", "repair"), restart())));
     }
 
     /**
      * Adds the deletion of unreadable Secrets to a finding if no encryption key is left, as after
      * deleting {@code pki}.
      */
-    static Finding withLostKeys(Path dir, Finding finding) {
-        EncryptionFiles files = EncryptionFiles.of(dir);
-        if (!files.inUse().equals(files.usual())
-                || !files.keys().isEmpty()
-                || EncryptionFiles.fault(files.usual()).isEmpty()) {
+    Finding withLostKeys(Finding finding) {
+        if (!files().inUse().equals(files().usual())
+                || cluster.keyContent().anyKey()
+                || cluster.keyContent().fault().isEmpty()) {
             return finding;
         }
-        EncryptionCheck check = new EncryptionCheck(dir, files);
-        Stream<String> loss = Stream.of(check.unrecoverable("Encrypted Secrets"), DELETION);
+
+        Stream<String> loss = Stream.of(unrecoverable("Encrypted Secrets"), DELETION);
         return new Finding(
                 finding.kind(),
                 finding.cause(),
                 Stream.concat(finding.effects().stream(), loss).toList(),
-                Stream.concat(finding.commands().stream(), check.deletion().stream()).toList());
+                Stream.concat(finding.commands().stream(), deletion().stream()).toList());
     }
 
     /**
      * Stops the API server during the repair, because it could still write with its old
      * configuration.
      */
-    private List<String> rewriting() {
+    private List<Command> rewriting() {
         return List.of(
-                cures.jarnetes("member", "stop", "kube-apiserver"),
-                cures.jarnetes("pki", "repair"),
-                cures.jarnetes("member", "start", "kube-apiserver"));
+                Command.jarnetes("member", "stop", "kube-apiserver"),
+                Command.jarnetes("pki", "repair"),
+                Command.jarnetes("member", "start", "kube-apiserver"));
     }
 
-    private List<String> deletion() {
-        return List.of(cures.jarnetes("pki", "repair", "--delete-unreadable"), restart());
+    private List<Command> deletion() {
+        return List.of(Command.jarnetes("pki", "repair", "--delete-unreadable"), restart());
     }
 
-    private Optional<Finding> storedValues(boolean suspected) {
-        List<UnreadableValues.Item> all;
-        try (UnreadableValues values = new UnreadableValues(ClusterPki.ofLastStart(dir), files)) {
-            all = values.find();
-        } catch (IOException e) {
+    Optional<Finding> storedValues(boolean suspected) {
+        List<Undecrypted> all = etcd.undecrypted().orElse(null);
+        if (all == null) {
             // Other checks say why etcd can't be read.
             return Optional.empty();
         }
         if (all.isEmpty()) {
             return suspected
                     ? Optional.of(
-                            new Finding(
-                                    KIND,
+                            Kind.ENCRYPTION.of(
                                     "the API server runs without the encryption keys of "
-                                            + files.inUse(),
+                                            + files().inUse(),
                                     List.of("some Secrets can't be read"),
                                     List.of(restart())))
                     : Optional.empty();
         }
-        List<UnreadableValues.Item> lost =
-                all.stream().filter(UnreadableValues.Item::isLost).toList();
+        List<Undecrypted> lost = all.stream().filter(Undecrypted::lost).toList();
         return Optional.of(
                 lost.isEmpty()
-                        ? new Finding(
-                                KIND,
+                        ? Kind.ENCRYPTION.of(
                                 cause(all),
                                 List.of(
                                         REQUESTS_FAIL,
                                         "nothing is lost: the repair rewrites them with the current configuration"),
                                 rewriting())
-                        : new Finding(
-                                KIND,
+                        : Kind.ENCRYPTION.of(
                                 cause(lost),
                                 List.of(
                                         REQUESTS_FAIL,
@@ -163,23 +129,24 @@ final class EncryptionCheck {
                                 deletion()));
     }
 
-    private String cause(List<UnreadableValues.Item> items) {
-        StoredValues.Encoding encoding = StoredValues.encoding(items.getFirst().stored());
+    private String cause(List<Undecrypted> items) {
+        Undecrypted first = items.getFirst();
+        String more = items.size() > 1 ? " and " + (items.size() - 1) + " more" : "";
         String needed =
-                encoding.encrypted()
+                !first.provider().isEmpty()
                         ? "the %s key %s that encrypted"
-                                .formatted(encoding.provider(), GoQuote.of(encoding.keyName()))
+                                .formatted(first.provider(), GoQuote.of(first.keyName()))
                         : "the provider identity for the unencrypted";
         return "the encryption configuration %s lacks %s %s"
-                .formatted(files.inUse(), needed, UnreadableValues.describe(items));
+                .formatted(files().inUse(), needed, first.key() + more);
     }
 
     private String unrecoverable(String what) {
         return "if a flag or manifest used to name another --encryption-provider-config, go back to that file instead of repairing. %s can't be recovered without the lost key; if you have its file, first copy it to %s.old"
-                .formatted(what, files.usual());
+                .formatted(what, files().usual());
     }
 
-    private String restart() {
-        return cures.jarnetes("member", "restart", "kube-apiserver");
+    private Command restart() {
+        return Command.jarnetes("member", "restart", "kube-apiserver");
     }
 }

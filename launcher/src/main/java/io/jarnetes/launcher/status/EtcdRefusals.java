@@ -1,13 +1,10 @@
 package io.jarnetes.launcher.status;
 
-import io.jarnetes.etcd.ctl.client.ClientException;
-import io.jarnetes.etcd.ctl.client.StoreProbe;
-import io.jarnetes.kubemodel.Trees;
-import io.jarnetes.launcher.advice.Cures;
 import io.jarnetes.launcher.advice.Finding;
 import io.jarnetes.launcher.directory.MemberList;
-import io.jarnetes.launcher.observe.MemberAnswers;
-import io.jarnetes.text.pem.TlsException;
+import io.jarnetes.launcher.observe.Health;
+import io.jarnetes.launcher.observe.UpstreamTexts.Alarm;
+import io.jarnetes.launcher.text.Command;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,59 +14,40 @@ import java.util.Optional;
 record EtcdRefusals(Evidence seen, Findings found) {
 
     void run() {
-        for (MemberAnswers member : seen.survey().members()) {
-            if (member.answers()
-                    && seen.fault(member.name()).isEmpty()
-                    && !seen.survey().lines().isLearner(member.name())) {
-                ask(member);
+        for (String member : seen.voters()) {
+            if (seen.answers(member) && seen.fault(member).isEmpty()) {
+                seen.etcd()
+                        .denial(member)
+                        .ifPresentOrElse(this::reportDenial, () -> checkAlarms(member));
                 return;
             }
         }
     }
 
-    private void ask(MemberAnswers member) {
-        // With authentication on, the JSON gateway refuses certificates and anonymous callers.
-        if (!member.status().ok() && refusesLogin(member)) {
+    private void checkAlarms(String member) {
+        List<Alarm> alarms = seen.etcd().alarms(member);
+        if (alarms.isEmpty()) {
             return;
         }
-        if (!member.row().health().startsWith("alarm ")) {
-            return;
-        }
-        List<String> alarms = new ArrayList<>(Trees.texts(member.status().json(), "errors"));
-        alarms.add(member.row().health());
-        Optional<String> corrupt =
-                alarms.stream().filter(alarm -> alarm.contains("CORRUPT")).findFirst();
+        Optional<Alarm> corrupt =
+                alarms.stream().filter(alarm -> alarm.kind() == Health.CORRUPT).findFirst();
         found.add(
                 corrupt.map(this::corrupt).orElseGet(() -> new FullEtcd(seen, member).finding()),
                 true);
-        seen.survey().members().stream()
-                .filter(MemberAnswers::answers)
-                .forEach(each -> found.explain(each.name()));
+        seen.members().stream().filter(seen::answers).forEach(found::explain);
     }
 
-    private boolean refusesLogin(MemberAnswers member) {
-        String refusal;
-        try (StoreProbe etcd = seen.survey().connect(member)) {
-            etcd.checkAccess("/registry/health");
-            return false;
-        } catch (ClientException | TlsException e) {
-            refusal = String.valueOf(e.getMessage());
-        }
-        if (!ClientException.isDenial(refusal)) {
-            return false;
-        }
-        Cures cures = seen.cures();
-        Path root = seen.survey().lines().pki().resolve("etcd/root");
+    private void reportDenial(String refusal) {
+        Path root = seen.dir().resolve("pki").resolve("etcd/root");
         found.add(
-                new Finding(
-                        "etcd-auth",
+                Kind.ETCD_AUTH.of(
                         "etcd's authentication is enabled, and refuses the API server: " + refusal,
                         List.of("the API server can't read or write objects"),
-                        seen.survey().options().insecureEtcd()
-                                ? List.of(cures.etcdctl("auth", "disable", "--user", "root"))
+                        seen.cluster().setup().insecureEtcd()
+                                ? List.of(Command.etcdctl("auth", "disable", "--user", "root"))
                                 : List.of(
-                                        cures.jarnetes("pki", "etcd-root"),
-                                        cures.etcdctl(
+                                        Command.jarnetes("pki", "etcd-root"),
+                                        Command.etcdctl(
                                                 "auth",
                                                 "disable",
                                                 "--cert",
@@ -77,37 +55,35 @@ record EtcdRefusals(Evidence seen, Findings found) {
                                                 "--key",
                                                 root + ".key"))),
                 true);
-        return true;
     }
 
     /** The member is stopped first, so the others must have the quorum. */
-    private boolean canReplace(MemberAnswers member) {
-        List<String> voters = seen.survey().lines().voters();
-        return !voters.contains(member.name())
-                || MemberList.isQuorum(voters.size() - 1L, voters.size());
+    private boolean canReplace(String member) {
+        List<String> voters = seen.voters();
+        return !voters.contains(member) || MemberList.isQuorum(voters.size() - 1L, voters.size());
     }
 
-    private Finding corrupt(String alarm) {
-        List<MemberAnswers> members = seen.survey().members();
-        Optional<MemberAnswers> named =
-                members.stream()
-                        .filter(member -> alarm.startsWith("memberID:" + member.id() + " "))
+    private Finding corrupt(Alarm alarm) {
+        Optional<String> named =
+                seen.members().stream()
+                        .filter(member -> seen.answers(member) && hasId(member, alarm.member()))
                         .findFirst();
         List<String> effects = new ArrayList<>(List.of("etcd refuses all writes"));
-        List<String> commands = new ArrayList<>();
+        List<Command> commands = new ArrayList<>();
         if (named.isPresent() && canReplace(named.get())) {
-            commands.addAll(
-                    new MemberRepairs(seen, ListedMembers.newest(members))
-                            .replacement(named.get()));
+            commands.addAll(new MemberRepairs(seen).replacement(named.get()));
         } else {
             effects.add("if the alarm returns, only a snapshot can bring back the right data");
         }
-        commands.add(seen.cures().etcdctl("alarm", "disarm"));
-        return new Finding(
-                "etcd-corrupt",
+        commands.add(Command.etcdctl("alarm", "disarm"));
+        return Kind.ETCD_CORRUPT.of(
                 "etcd has the alarm CORRUPT"
-                        + named.map(member -> " for the data of " + member.name()).orElse(""),
+                        + named.map(member -> " for the data of " + member).orElse(""),
                 effects,
                 commands);
+    }
+
+    private boolean hasId(String member, long id) {
+        return seen.listed(member).filter(entry -> entry.id() == id).isPresent();
     }
 }

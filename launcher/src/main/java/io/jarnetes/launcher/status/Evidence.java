@@ -1,67 +1,89 @@
 package io.jarnetes.launcher.status;
 
+import io.jarnetes.base.Failure;
+import io.jarnetes.etcd.ctl.etcdctl.MemberReader.Listed;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.launcher.advice.Cures;
-import io.jarnetes.launcher.directory.DataDirectory;
-import io.jarnetes.launcher.directory.ExtraArgs;
-import io.jarnetes.launcher.directory.FaultFile;
+import io.jarnetes.launcher.directory.Fault;
+import io.jarnetes.launcher.directory.MemberSlot;
+import io.jarnetes.launcher.directory.Prompt;
 import io.jarnetes.launcher.directory.StatusFile;
 import io.jarnetes.launcher.observe.ComponentHealth;
-import io.jarnetes.launcher.observe.HealthCheck;
-import io.jarnetes.launcher.observe.Survey;
-import java.nio.file.Files;
+import io.jarnetes.launcher.observe.Health;
+import io.jarnetes.launcher.text.Command;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /**
- * The input of all checks: the components' answers, and the records of {@code up} about components
- * that have ended or were broken on purpose.
+ * The facts, with the conclusions that several checks need.
  *
- * @param faults injected faults such as "paused", by the name of the member or node
+ * @param prompt writes the commands that are part of a sentence
  */
 record Evidence(
-        Survey survey,
+        Path dir,
+        ClusterFacts cluster,
+        EtcdFacts etcd,
+        ApiFacts api,
         StatusTable table,
-        List<ComponentStatus> statuses,
-        Map<String, String> faults,
-        Cures cures) {
-
-    static Evidence gather(Path dir, Survey survey) {
-        List<ComponentHealth> rows = HealthCheck.rows(survey);
-        List<ComponentStatus> statuses = StatusFile.read(dir);
-        StatusTable table = new StatusTable(rows, statuses, Instant.now());
-        Map<String, String> faults = FaultFile.read(dir);
-        for (Map.Entry<String, String> fault : faults.entrySet()) {
-            table.fault(fault.getKey(), fault.getValue());
+        Prompt prompt) {
+    static Evidence of(Facts facts, Prompt prompt) {
+        ClusterFacts cluster = facts.cluster();
+        StatusTable table =
+                new StatusTable(
+                        cluster.components().stream().map(cluster::health).toList(),
+                        cluster.ended().stream().map(StatusFile.Entry::status).toList(),
+                        cluster.now());
+        cluster.faults().keySet().forEach(table::fault);
+        for (String controller : cluster.setup().switchedOff()) {
+            table.remark(
+                    "Deployments get no Pods, because --controllers switches off the %s controller"
+                            .formatted(controller));
         }
-        for (String controller : List.of("deployment", "replicaset")) {
-            if (!ExtraArgs.enablesController(survey.options().components(), controller)) {
-                table.remark(
-                        "Deployments get no Pods, because --controllers switches off the %s controller"
-                                .formatted(controller));
+        return new Evidence(facts.dir(), cluster, facts.etcd(), facts.api(), table, prompt);
+    }
+
+    private StatusFile.Entry entry(String component) {
+        for (StatusFile.Entry entry : cluster.ended()) {
+            if (entry.status().name().equals(component)) {
+                return entry;
             }
         }
-        return new Evidence(survey, table, statuses, faults, new Cures(dir));
+        return new StatusFile.Entry(
+                new ComponentStatus(component, State.RUNNING, 0, "", null), null);
     }
 
     ComponentStatus status(String component) {
-        for (ComponentStatus status : statuses) {
-            if (status.name().equals(component)) {
-                return status;
-            }
-        }
-        return new ComponentStatus(component, State.RUNNING, 0, "", null);
+        return entry(component).status();
+    }
+
+    /** Why a component has ended since it was last started by hand or by a new manifest. */
+    Optional<Failure> failure(String component) {
+        return Optional.ofNullable(entry(component).failure());
+    }
+
+    Failure.Kind failureKind(String component) {
+        return failure(component).map(Failure::kind).orElse(Failure.Kind.OTHER);
+    }
+
+    /** Whether the component ended only because another one was unavailable. */
+    boolean isVictim(String component) {
+        return failureKind(component) == Failure.Kind.NO_ANSWER;
+    }
+
+    /** A component's last error, as the program would print it for this reader. */
+    String lastError(String component) {
+        return prompt.name().in(status(component).lastReason());
+    }
+
+    Set<Fault> fault(String name) {
+        return cluster.faults().getOrDefault(name, Set.of());
     }
 
     boolean runs(String component) {
         return status(component).state() == State.RUNNING;
-    }
-
-    String fault(String name) {
-        return faults.getOrDefault(name, "");
     }
 
     /** Also true for a component that the cluster doesn't have. */
@@ -74,8 +96,38 @@ record Evidence(
         return true;
     }
 
-    /** Whether {@code up} has been ready since it started. */
-    boolean wasReady() {
-        return Files.exists(DataDirectory.envFile(cures.dir()));
+    boolean apiIsReady() {
+        return cluster.health("kube-apiserver").healthy();
+    }
+
+    List<String> members() {
+        return cluster.components().stream().filter(MemberSlot::isName).toList();
+    }
+
+    List<String> voters() {
+        return members().stream().filter(member -> !etcd.learners().contains(member)).toList();
+    }
+
+    boolean answers(String member) {
+        Health state = cluster.health(member).state();
+        return state != Health.SILENT && state != Health.UNKNOWN;
+    }
+
+    Optional<Listed> listed(String member) {
+        String url = etcd.member(member).peerUrl();
+        return etcd.list().stream()
+                .filter(entry -> entry.name().equals(member) || entry.peerUrls().contains(url))
+                .findFirst();
+    }
+
+    Cures cures() {
+        return new Cures(dir, cluster::exists);
+    }
+
+    Command kubectl(String... words) {
+        Command command = new Command(Command.Program.KUBECTL, List.of(words));
+        return cluster.hasOwnContext()
+                ? command
+                : command.with("--cluster", "kubernetes-the-hard-way", "--user", "admin");
     }
 }

@@ -4,6 +4,7 @@ import io.jarnetes.launcher.advice.Finding;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Collects the findings of all checks, which run from the lowest layer up. */
@@ -89,5 +90,9 @@ final class Findings {
 
     List<Finding> all() {
         return all;
+    }
+
+    Optional<Finding> first(Kind kind) {
+        return all.stream().filter(each -> each.kind().equals(kind.id())).findFirst();
     }
 }

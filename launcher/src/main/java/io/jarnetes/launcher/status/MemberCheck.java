@@ -1,20 +1,20 @@
 package io.jarnetes.launcher.status;
 
-import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.etcd.ctl.etcdctl.MemberReader.Listed;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.advice.Cures;
 import io.jarnetes.launcher.advice.Finding;
-import io.jarnetes.launcher.directory.MemberData;
+import io.jarnetes.launcher.directory.Fault;
 import io.jarnetes.launcher.directory.MemberFile;
 import io.jarnetes.launcher.directory.MemberList;
-import io.jarnetes.launcher.observe.MemberAgreement;
-import io.jarnetes.launcher.observe.MemberAnswers;
+import io.jarnetes.launcher.observe.Conflict;
+import io.jarnetes.launcher.text.Command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import tools.jackson.databind.JsonNode;
+import java.util.Set;
 
 /** Finds members of etcd that don't work, and decides whether the others have a quorum. */
 final class MemberCheck {
@@ -24,77 +24,75 @@ final class MemberCheck {
     private final Evidence seen;
     private final Findings found;
     private final ComponentCheck components;
-    private final Cures cures;
-    private final List<MemberAnswers> members = new ArrayList<>();
-    private final ListedMembers list;
+    private final List<String> members = new ArrayList<>();
 
     MemberCheck(Evidence seen, Findings found, ComponentCheck components) {
         this.seen = seen;
         this.found = found;
         this.components = components;
-        this.cures = seen.cures();
-        for (MemberAnswers member : seen.survey().members()) {
-            if (seen.status(member.name()).state() != State.REMOVED) {
+        for (String member : seen.members()) {
+            if (seen.status(member).state() != State.REMOVED) {
                 members.add(member);
             }
         }
-        this.list = ListedMembers.newest(members);
     }
 
     /** Returns whether every request to etcd can expect an answer. */
-    boolean run(boolean membersData) {
-        List<MemberAnswers> lost = new ArrayList<>();
+    boolean run() {
+        List<String> lost = new ArrayList<>();
         int voters = 0;
         int working = 0;
         int withData = 0;
         boolean hangs = false;
         boolean hasLeader =
                 members.stream()
-                        .map(MemberAnswers::row)
-                        .anyMatch(row -> row.healthy() || row.leader().equals("yes"));
-        for (MemberAnswers member : members) {
-            String fault = seen.fault(member.name());
+                        .map(seen.cluster()::health)
+                        .anyMatch(row -> row.healthy() || row.isLeader());
+        for (String member : members) {
+            Set<Fault> fault = seen.fault(member);
             boolean isolated =
-                    fault.contains("paused") || (fault.contains("cut off") && members.size() > 1);
-            boolean hasData = found.explains(member.name()) || !hasLostData(member);
+                    fault.contains(Fault.PAUSED)
+                            || (fault.contains(Fault.CUT_OFF) && members.size() > 1);
+            boolean hasData = found.explains(member) || !hasLostData(member);
             if (!hasData) {
                 lost.add(member);
             }
-            if (!seen.survey().lines().isLearner(member.name())) {
+            if (!seen.etcd().learners().contains(member)) {
                 voters++;
                 withData += hasData ? 1 : 0;
                 // A member that only fails its clients still votes, and then there is a leader.
-                boolean disconnected = !hasLeader && found.isMisconfigured(member.name());
-                working += seen.runs(member.name()) && !isolated && !disconnected ? 1 : 0;
+                boolean disconnected = !hasLeader && found.isMisconfigured(member);
+                working += seen.runs(member) && !isolated && !disconnected ? 1 : 0;
                 hangs |= isolated;
             }
         }
         // Members that `up` doesn't run may make up the quorum.
         boolean quorum =
                 MemberList.isQuorum(working, voters)
-                        || (hasLeader && list.entries().size() > members.size());
+                        || (hasLeader && seen.etcd().list().size() > members.size());
         if (!lost.isEmpty() && !MemberList.isQuorum(withData, voters)) {
-            found.add(new MemberRepairs(seen, list).restore(lost), true);
-            members.forEach(member -> found.explain(member.name()));
+            found.add(new MemberRepairs(seen).restore(lost), true);
+            members.forEach(found::explain);
             return false;
         }
         checkStopped(lost, quorum, quorum ? effectWithMajority(hasLeader, hangs) : NO_QUORUM);
         checkUnstarted(voters, hasLeader);
         if (found.isEmpty()) {
-            checkAgreement(membersData);
+            checkAgreement();
         }
         checkListEntries();
         return quorum && hasLeader && !hangs;
     }
 
-    private boolean hasLostData(MemberAnswers member) {
-        ComponentStatus status = seen.status(member.name());
-        if (status.state() == State.RUNNING || !seen.fault(member.name()).matches("|killed")) {
+    private boolean hasLostData(String member) {
+        ComponentStatus status = seen.status(member);
+        if (status.state() == State.RUNNING
+                || !Set.of(Fault.KILLED).containsAll(seen.fault(member))) {
             return false;
         }
         return status.state() == State.STOPPED
-                ? !MemberData.exists(member.member().folder())
-                : MemberRepairs.isAboutData(status.lastReason());
+                ? !seen.etcd().hasWal(member)
+                : seen.failureKind(member).isAboutData();
     }
 
     /** A majority that runs may still be electing, or be unable to connect. */
@@ -107,34 +105,32 @@ final class MemberCheck {
                 : "etcd has its quorum, but tolerates one failure fewer";
     }
 
-    private void checkStopped(List<MemberAnswers> lost, boolean quorum, String effect) {
-        for (MemberAnswers member : members) {
+    private void checkStopped(List<String> lost, boolean quorum, String effect) {
+        for (String member : members) {
             if (!lost.contains(member)) {
-                components.onPurpose(member.name(), effect, !quorum);
-                components.crashed(member.name(), effect, !quorum);
+                components.onPurpose(member, effect, !quorum);
+                components.crashed(member, effect, !quorum);
             }
         }
         // Replacements come last, because they need the quorum that the repairs above restore.
-        for (MemberAnswers member : lost) {
-            found.explain(member.name());
-            found.add(new MemberRepairs(seen, list).replace(member, effect), !quorum);
+        for (String member : lost) {
+            found.explain(member);
+            found.add(new MemberRepairs(seen).replace(member, effect), !quorum);
         }
     }
 
     /** Reads the record of {@code up}: without a quorum, a restarted member serves no clients. */
     private void checkUnstarted(int voters, boolean hasLeader) {
-        for (MemberFile.Advice advice : MemberFile.unstarted(cures.dir())) {
-            boolean blocks =
-                    !hasLeader
-                            && !MemberList.isQuorum(
-                                    voters, voters + MemberFile.unstartedVoters(cures.dir()));
+        List<MemberFile.Advice> unstarted = seen.etcd().unstarted();
+        for (MemberFile.Advice advice : unstarted) {
+            long added = unstarted.stream().filter(each -> !each.learner()).count();
+            boolean blocks = !hasLeader && !MemberList.isQuorum(voters, voters + added);
             String effect =
                     advice.learner()
                             ? "the learner has no copy of the data yet"
                             : "etcd counts it as a failed member";
             found.add(
-                    new Finding(
-                            "member-unstarted",
+                    Kind.MEMBER_UNSTARTED.of(
                             advice.cause(),
                             List.of(blocks ? NO_QUORUM : effect),
                             advice.commands()),
@@ -142,56 +138,53 @@ final class MemberCheck {
         }
     }
 
-    private void checkAgreement(boolean membersData) {
-        for (MemberAnswers member : members) {
-            if (membersData
-                    ? MemberAgreement.hasLostItsFolder(member)
-                    : member.answers() && !MemberData.exists(member.member().folder())) {
-                reportSplit(new MemberRepairs(seen, list).rescue(member));
+    private void checkAgreement() {
+        for (String member : members) {
+            if (seen.answers(member) && seen.etcd().hasLostItsFolder(member)) {
+                reportSplit(new MemberRepairs(seen).rescue(member));
                 return;
             }
         }
-        Optional<String> conflict =
-                membersData ? MemberAgreement.conflict(members) : Optional.empty();
+        Optional<Conflict> conflict = seen.etcd().conflict(members);
         if (conflict.isPresent()) {
-            reportSplit(new MemberRepairs(seen, list).disagreement(conflict.get()));
+            reportSplit(new MemberRepairs(seen).disagreement(conflict.get()));
         }
     }
 
     private void reportSplit(Finding finding) {
         seen.table().split();
-        members.forEach(member -> found.explain(member.name()));
+        members.forEach(found::explain);
         found.add(finding);
     }
 
     private void checkListEntries() {
-        for (MemberAnswers member : members) {
-            JsonNode entry = list.entry(member);
-            if (Trees.flag(entry, "isLearner") && member.answers()) {
-                String promote =
-                        cures.etcdctl(
-                                "member", "promote", Long.toHexString(ListedMembers.id(entry)));
+        for (String member : members) {
+            Listed entry = seen.listed(member).orElse(null);
+            if (entry == null) {
+                continue;
+            }
+            if (entry.learner() && seen.answers(member)) {
+                Command promote =
+                        Command.etcdctl("member", "promote", Long.toHexString(entry.id()));
                 seen.table()
                         .remark(
                                 "%s is a learner, and has no vote until `%s`"
-                                        .formatted(member.name(), promote));
+                                        .formatted(member, seen.prompt().line(promote)));
             }
-            String own = member.member().peerUrl();
-            List<String> urls = Trees.texts(entry, "peerURLs");
+            String own = seen.etcd().member(member).peerUrl();
+            List<String> urls = entry.peerUrls();
             // A single member needs no peer URL.
-            if (list.entries().size() > 1
+            if (seen.etcd().list().size() > 1
                     && !urls.isEmpty()
                     && !urls.contains(own)
                     && !urls.contains(own.replace(UpOptions.LOOPBACK, "localhost"))) {
                 found.add(
-                        new Finding(
-                                "member-url",
+                        Kind.MEMBER_URL.of(
                                 "etcd has the peer URL %s for %s, which listens at %s"
-                                        .formatted(urls.getFirst(), member.name(), own),
+                                        .formatted(urls.getFirst(), member, own),
                                 List.of("the other members can't connect to it"),
-                                List.of(cures.updateMember(ListedMembers.id(entry), own))));
+                                List.of(Cures.updateMember(entry.id(), own))));
             }
         }
     }
 }
-

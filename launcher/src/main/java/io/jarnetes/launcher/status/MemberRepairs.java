@@ -1,76 +1,38 @@
 package io.jarnetes.launcher.status;
 
-import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.base.Failure;
+import io.jarnetes.etcd.ctl.etcdctl.MemberReader.Listed;
 import io.jarnetes.launcher.ComponentStatus.State;
-import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.advice.Cures;
 import io.jarnetes.launcher.advice.Finding;
-import io.jarnetes.launcher.cluster.CommandLines;
-import io.jarnetes.launcher.directory.DataDirectory;
-import io.jarnetes.launcher.directory.LabContainer;
 import io.jarnetes.launcher.directory.MemberData;
-import io.jarnetes.launcher.directory.MemberFile;
-import io.jarnetes.launcher.directory.Policy;
-import io.jarnetes.launcher.members.OneCluster;
-import io.jarnetes.launcher.observe.MemberAgreement;
-import io.jarnetes.launcher.observe.MemberAnswers;
-import io.jarnetes.launcher.text.ShellSyntax;
-import io.jarnetes.launcher.text.UserException;
-import io.jarnetes.os.Folders;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.jarnetes.launcher.observe.Conflict;
+import io.jarnetes.launcher.text.Command;
+import io.jarnetes.launcher.text.Command.Program;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
 /** Chooses the repair that loses the least when the data of members is missing or wrong. */
-record MemberRepairs(Evidence seen, ListedMembers list) {
+record MemberRepairs(Evidence seen) {
 
-    private static final String SPLIT = "don't form one cluster";
-
-    /**
-     * Errors about damaged data. A member's exit status is upstream's, and doesn't show the cause.
-     */
-    private static final Pattern DAMAGE =
-            Pattern.compile(
-                    "(?i)has lost its data|has no data|was replaced|corrupt|database ends at|readable metadata|invalid database"
-                            + "|already been bootstrapped|member[/\\\\](wal|snap)|"
-                            + SPLIT);
-
-    /** Errors that name a file, but don't mean that its content is damaged. */
-    private static final Pattern ACCESS_ERROR =
-            Pattern.compile(
-                    "(?i)no space left|quota exceeded|read-only|denied|locked by|too many open");
-
-    static boolean isAboutData(String reason) {
-        return DAMAGE.matcher(reason).find() && !ACCESS_ERROR.matcher(reason).find();
-    }
-
-    private Cures cures() {
-        return seen.cures();
-    }
-
-    private String cause(MemberAnswers member) {
-        // Drop the advice after the semicolon, because the finding has its own commands.
-        // A semicolon inside parentheses is still part of the cause.
-        String reason = seen.status(member.name()).lastReason().split("; (?![^(]*\\))", 2)[0];
-        if (reason.contains(SPLIT)) {
+    private String cause(String member) {
+        String reason = seen.failure(member).map(Failure::cause).orElse("");
+        if (seen.failureKind(member) == Failure.Kind.SPLIT) {
             return reason;
         }
-        return MemberData.exists(member.member().folder())
-                ? "the data of %s can't be used: %s".formatted(member.name(), reason)
-                : member.name() + " has lost its data";
+        return seen.etcd().hasWal(member)
+                ? "the data of %s can't be used: %s".formatted(member, reason)
+                : member + " has lost its data";
     }
 
     /** For a member whose data a majority still has. */
-    Finding replace(MemberAnswers member, String effect) {
-        return new Finding(
-                "member-data",
+    Finding replace(String member, String effect) {
+        return Kind.MEMBER_DATA.of(
                 cause(member),
                 List.of(
                         effect,
@@ -78,50 +40,45 @@ record MemberRepairs(Evidence seen, ListedMembers list) {
                 replacement(member));
     }
 
-    List<String> replacement(MemberAnswers member) {
-        JsonNode entry = list.entry(member);
-        if (entry.isEmpty()) {
+    List<Command> replacement(String member) {
+        Listed entry = seen.listed(member).orElse(null);
+        if (entry == null) {
             // The member's ID is unknown until another member answers.
-            return List.of(cures().jarnetes("status"));
+            return List.of(Command.jarnetes("status"));
         }
-        String name = member.name();
-        List<String> commands = new ArrayList<>();
-        if (seen.runs(name) || seen.status(name).state() == State.WAITING) {
-            commands.add(cures().jarnetes("member", "stop", name));
+        List<Command> commands = new ArrayList<>();
+        if (seen.runs(member) || seen.status(member).state() == State.WAITING) {
+            commands.add(Command.jarnetes("member", "stop", member));
         }
         commands.addAll(
-                cures().replaceMember(
-                                member.member(),
-                                ListedMembers.id(entry),
-                                Trees.flag(entry, "isLearner"),
-                                false));
+                seen.cures()
+                        .replaceMember(
+                                seen.etcd().member(member), entry.id(), entry.learner(), false));
         return commands;
     }
 
     /** For a cluster in which no majority has usable data. */
-    Finding restore(List<MemberAnswers> lost) {
+    Finding restore(List<String> lost) {
         String cause = String.join("; ", lost.stream().map(this::cause).distinct().toList());
         String effect = "etcd can't get a quorum until all members are restored";
-        List<MemberAnswers> left =
-                seen.survey().members().stream().filter(member -> !lost.contains(member)).toList();
-        List<MemberAnswers> survivors =
-                left.isEmpty() ? newestIntact(lost).stream().toList() : left;
+        List<String> left =
+                seen.members().stream().filter(member -> !lost.contains(member)).toList();
+        List<String> survivors = left.isEmpty() ? newestIntact(lost).stream().toList() : left;
         if (!survivors.isEmpty()) {
-            return restoreFrom(survivors, "quorum-data", cause, effect);
+            return restoreFrom(survivors, Kind.QUORUM_DATA, cause, effect);
         }
         // The last resort is the folder of a removed member, or one that a manifest has left.
         Optional<Path> source =
-                newestDatabase(lost.stream().map(member -> member.member().folder()))
-                        .or(this::newestSnapshot)
-                        .or(() -> newestDatabase(MemberFile.folders(cures().dir()).stream()));
+                newestDatabase(lost.stream().map(member -> seen.etcd().member(member).folder()))
+                        .or(() -> seen.etcd().snapshots().reversed().stream().findFirst())
+                        .or(() -> newestDatabase(seen.etcd().folders().stream()));
         if (source.isPresent()) {
-            return new Finding(
-                    "quorum-data",
+            return Kind.QUORUM_DATA.of(
                     cause,
                     List.of(
                             effect,
                             "what was written after %s can't be recovered".formatted(source.get())),
-                    List.of(cures().restore(source.get().toString())));
+                    List.of(Cures.restore(source.get().toString())));
         }
         return startOver(cause, lost);
     }
@@ -129,31 +86,27 @@ record MemberRepairs(Evidence seen, ListedMembers list) {
     /**
      * Needs a restart, because a running {@code up} never replaces its cluster with an empty one.
      */
-    private Finding startOver(String cause, List<MemberAnswers> lost) {
+    private Finding startOver(String cause, List<String> lost) {
         String loss =
                 "the objects can't be recovered, unless you have a backup for `%s`"
-                        .formatted(cures().restore("FILE"));
-        if (seen.survey().elsewhere() || LabContainer.isIndicatedBy(System.getenv())) {
-            return new Finding(
-                    "data-lost",
+                        .formatted(seen.prompt().line(Cures.restore("FILE")));
+        if (seen.cluster().setup().inLab()) {
+            return Kind.DATA_LOST.of(
                     cause,
                     List.of(loss, "on the host, `docker compose down --volumes` starts a lab over"),
-                    List.of(cures().jarnetes("snapshot", "list")));
+                    List.of(Command.jarnetes("snapshot", "list")));
         }
-        List<String> commands = new ArrayList<>(List.of(cures().jarnetes("stop")));
-        for (MemberAnswers member : lost) {
-            Path files = member.member().files();
-            if (Files.exists(files)) {
-                String aside = "damaged-" + member.name() + "-" + files.toFile().lastModified();
-                commands.add(ShellSyntax.current().move(files, cures().dir().resolve(aside)));
+        List<Command> commands = new ArrayList<>(List.of(Command.jarnetes("stop")));
+        for (String member : lost) {
+            Path files = seen.etcd().member(member).files();
+            if (seen.cluster().exists(files)) {
+                String aside = "damaged-" + member + "-" + seen.cluster().modifiedMillis(files);
+                commands.add(Command.onFiles(Program.MOVE, files, seen.dir().resolve(aside)));
             }
         }
-        boolean usualPorts =
-                seen.survey().options().apiserverPort()
-                        == UpOptions.usual(cures().dir()).apiserverPort();
-        commands.add(cures().jarnetes("up", "--detach") + (usualPorts ? "" : " --ephemeral-ports"));
-        return new Finding(
-                "data-lost",
+        Command up = Command.jarnetes("up", "--detach");
+        commands.add(seen.cluster().setup().usualPorts() ? up : up.with("--ephemeral-ports"));
+        return Kind.DATA_LOST.of(
                 cause,
                 List.of(
                         loss,
@@ -162,83 +115,71 @@ record MemberRepairs(Evidence seen, ListedMembers list) {
     }
 
     /** If the members' folders disagree, {@code up} starts none, although some may be intact. */
-    private Optional<MemberAnswers> newestIntact(List<MemberAnswers> all) {
-        List<MemberAnswers> intact =
-                all.stream()
-                        .filter(member -> cause(member).contains(SPLIT) && revision(member) > 0)
-                        .toList();
-        try {
-            List<CommandLines.Member> majority =
-                    new OneCluster(cures().dir(), Policy.USUAL, seen.survey().lines()::members)
-                            .majority();
-            return newest(intact.stream().filter(member -> majority.contains(member.member())));
-        } catch (UserException noMajority) {
-            return newest(intact.stream());
-        }
+    private Optional<String> newestIntact(List<String> all) {
+        return all.stream()
+                .filter(member -> seen.failureKind(member) == Failure.Kind.SPLIT)
+                .filter(member -> seen.etcd().storedRevision(member) > 0)
+                .filter(member ->
+                        seen.etcd().storedMajority().isEmpty()
+                                || seen.etcd().storedMajority().contains(member))
+                .max(Comparator.comparingLong(seen.etcd()::storedRevision));
     }
 
-    private Optional<MemberAnswers> newest(Stream<MemberAnswers> members) {
-        return members.max(Comparator.comparingLong(this::revision));
-    }
-
-    private long revision(MemberAnswers member) {
-        return MemberData.read(member.member().folder()).map(MemberData::revision).orElse(0L);
-    }
-
-    private static Optional<Path> newestDatabase(Stream<Path> folders) {
-        return folders.filter(MemberData::hasKeys)
-                .max(Comparator.comparingLong(MemberData::appliedIndex))
+    private Optional<Path> newestDatabase(Stream<Path> folders) {
+        return folders.filter(folder -> seen.etcd().storedIndex(folder) >= 0)
+                .max(Comparator.comparingLong(seen.etcd()::storedIndex))
                 .map(MemberData::database);
     }
 
-    private Optional<Path> newestSnapshot() {
-        try (Stream<Path> files = Folders.list(DataDirectory.snapshots(cures().dir()))) {
-            return files.filter(file -> file.toString().endsWith(".zip"))
-                    .max(Comparator.comparingLong(file -> file.toFile().lastModified()));
-        } catch (IOException e) {
-            // The folder exists only once a snapshot was saved.
-            return Optional.empty();
-        }
-    }
-
-    private Finding restoreFrom(
-            List<MemberAnswers> survivors, String kind, String cause, String effect) {
+    private Finding restoreFrom(List<String> survivors, Kind kind, String cause, String effect) {
         String loss =
                 "writes that haven't reached %s can't be recovered; after a crash, the last ones that did may be lost too"
-                        .formatted(
-                                String.join(
-                                        " or ",
-                                        survivors.stream().map(MemberAnswers::name).toList()));
-        List<String> commands =
-                cures().restoreFrom(survivors.stream().map(MemberAnswers::member).toList());
-        return new Finding(kind, cause, List.of(effect, loss), commands);
+                        .formatted(String.join(" or ", survivors));
+        List<Command> commands =
+                seen.cures().restoreFrom(survivors.stream().map(seen.etcd()::member).toList());
+        return kind.of(cause, List.of(effect, loss), commands);
     }
 
     /** For running members that disagree. */
-    Finding disagreement(String why) {
+    Finding disagreement(Conflict why) {
         return restoreFrom(
-                List.of(MemberAgreement.mostTrusted(seen.survey().members())),
-                "members-differ",
-                "etcd's members " + SPLIT + ": " + why,
+                List.of(mostTrusted()),
+                Kind.MEMBERS_DIFFER,
+                "etcd's members don't form one cluster: " + why.words,
                 "the API server gets different answers from them");
     }
 
+    /** The member that disagrees with the fewest others; then a leader, then the newest. */
+    private String mostTrusted() {
+        return Collections.max(
+                seen.members(),
+                Comparator.comparing(seen::answers)
+                        .thenComparingLong(member -> -conflicts(member))
+                        .thenComparing(member -> seen.cluster().health(member).isLeader())
+                        .thenComparingLong(seen.etcd()::revision));
+    }
+
+    private long conflicts(String one) {
+        return seen.members().stream()
+                .filter(other ->
+                        !other.equals(one) && seen.etcd().conflict(List.of(one, other)).isPresent())
+                .count();
+    }
+
     /** A running member still has its files open, so its data can be saved. */
-    Finding rescue(MemberAnswers member) {
-        Path folder = member.member().folder();
+    Finding rescue(String member) {
+        Path folder = seen.etcd().member(member).folder();
         List<String> effects = new ArrayList<>();
         effects.add("the member still serves its old data, but loses it when it stops");
         effects.add("the commands below keep that data, except for writes between them");
         if (MemberData.exists(folder)) {
             effects.add(
                     "to use the folder's new data instead, run only `%s`"
-                            .formatted(cures().restore(folder.toString())));
+                            .formatted(seen.prompt().line(Cures.restore(folder.toString()))));
         }
-        return new Finding(
-                "member-folder",
-                "the folder of %s was replaced or removed while it ran".formatted(member.name()),
+        return Kind.MEMBER_FOLDER.of(
+                "the folder of %s was replaced or removed while it ran".formatted(member),
                 effects,
-                cures().saveAndRestore("rescue"));
+                seen.cures().saveAndRestore("rescue"));
     }
 }
-

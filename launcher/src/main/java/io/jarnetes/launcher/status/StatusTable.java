@@ -4,6 +4,7 @@ import io.jarnetes.base.output.Columns;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.directory.MemberSlot;
 import io.jarnetes.launcher.observe.ComponentHealth;
+import io.jarnetes.launcher.observe.Health;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ public final class StatusTable {
     private final List<String> notes = new ArrayList<>();
     private final List<String> remarks = new ArrayList<>();
 
-    public StatusTable(List<ComponentHealth> answers, List<ComponentStatus> statuses, Instant now) {
+    StatusTable(List<ComponentHealth> answers, List<ComponentStatus> statuses, Instant now) {
         for (ComponentHealth answer : answers) {
             String name = answer.component();
             ComponentHealth row = answer;
@@ -40,9 +41,7 @@ public final class StatusTable {
             if (status.state() == ComponentStatus.State.REMOVED && !has(status.name())) {
                 int members =
                         (int) rows.stream().filter(row -> MemberSlot.isName(row.name())).count();
-                rows.add(
-                        members,
-                        new ComponentHealth(status.name(), true, "removed", "-", "-", "-"));
+                rows.add(members, ComponentHealth.of(status.name(), Health.REMOVED, "", "-"));
             }
         }
     }
@@ -55,11 +54,11 @@ public final class StatusTable {
             ComponentHealth answer, ComponentStatus status, Instant now) {
         return switch (status.state()) {
             case RUNNING -> answer;
-            case WAITING -> ended(answer, false, "restarts in " + seconds(status, now) + " s");
-            case STOPPED -> ended(answer, false, "stopped");
-            case FAILED -> ended(answer, false, "failed");
-            // The cluster is complete without it.
-            case REMOVED -> ended(answer, true, "removed");
+            case WAITING ->
+                    ended(answer, Health.FAILED, "restarts in " + seconds(status, now) + " s");
+            case STOPPED -> ended(answer, Health.STOPPED, "");
+            case FAILED -> ended(answer, Health.FAILED, "");
+            case REMOVED -> ended(answer, Health.REMOVED, "");
         };
     }
 
@@ -70,8 +69,8 @@ public final class StatusTable {
                 : Math.max(0, Math.ceilDiv(Duration.between(now, at).toMillis(), 1000));
     }
 
-    private static ComponentHealth ended(ComponentHealth answer, boolean healthy, String health) {
-        return new ComponentHealth(answer.name(), healthy, health, "-", "-", answer.address());
+    private static ComponentHealth ended(ComponentHealth answer, Health state, String detail) {
+        return ComponentHealth.of(answer.name(), state, detail, answer.address());
     }
 
     private void note(String name, ComponentStatus status) {
@@ -90,33 +89,33 @@ public final class StatusTable {
      * Adds what was done on purpose. A member's row still shows how it answers; a simulated node
      * gets a row of its own.
      */
-    public void fault(String member, String words) {
+    void fault(String member) {
         if (!has(member) && !MemberSlot.isName(member)) {
-            rows.add(new ComponentHealth(member, false, words, "-", "-", "-"));
+            rows.add(ComponentHealth.of(member, Health.STOPPED, "", "-"));
         }
     }
 
     /** Marks the members that call themselves healthy, although they aren't one cluster. */
-    public void split() {
+    void split() {
         rows.replaceAll(row ->
-                MemberSlot.isName(row.name()) && !row.version().equals("-")
+                MemberSlot.isName(row.name()) && row.leads() != null
                         ? new ComponentHealth(
                                 row.name(),
-                                false,
-                                "not one cluster",
-                                row.leader(),
+                                Health.SPLIT,
+                                "",
+                                row.leads(),
                                 row.version(),
                                 row.address())
                         : row);
     }
 
     /** Adds a line below the table, which doesn't make the cluster unhealthy. */
-    public void remark(String sentence) {
+    void remark(String sentence) {
         remarks.add(sentence);
     }
 
     /** Leaves only the components' own errors below the table. */
-    public void dropRemarks() {
+    void dropRemarks() {
         remarks.clear();
     }
 

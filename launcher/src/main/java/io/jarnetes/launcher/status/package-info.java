@@ -1,11 +1,9 @@
 /**
- * Finds out why a cluster doesn't work. {@link Diagnosis} asks the components, and returns {@link
- * Finding}s.
+ * Finds out why a cluster doesn't work. {@link Diagnosis} is a function from {@link Facts} to
+ * findings.
  *
- * <p>Invariants: nothing here changes the cluster or its files; writes are only tried as dry runs.
- * A file that is missing, or a server that doesn't answer, is a finding and not an error.
- *
- * <p>Threads: questions are asked side by side on virtual threads, and each has a time limit.
+ * <p>Invariants: nothing here uses files, the network, a clock, the environment or threads. So the
+ * same facts always give the same findings, and tests replay them from transcripts.
  */
 @NullMarked
 package io.jarnetes.launcher.status;

@@ -2,10 +2,10 @@ package io.jarnetes.launcher.up;
 
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.advice.Cures;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.directory.LabContainer;
 import io.jarnetes.launcher.directory.Policy;
+import io.jarnetes.launcher.directory.Prompt;
 import io.jarnetes.launcher.keys.ClusterPki;
 import io.jarnetes.launcher.keys.EncryptionFiles;
 import io.jarnetes.launcher.network.BindAddress;
@@ -163,7 +163,7 @@ public final class Credentials {
                         "%s; run `%s`"
                                 .formatted(
                                         fault.text(),
-                                        new Cures(options.dataDir()).jarnetes("pki", "repair")));
+                                        Prompt.of(options.dataDir()).jarnetes("pki", "repair")));
             }
         }
     }

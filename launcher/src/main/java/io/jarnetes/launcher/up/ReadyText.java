@@ -62,12 +62,9 @@ public final class ReadyText {
                         syntax.remove(dir));
     }
 
-    /**
-     * @param causes what is wrong, with the commands that help
-     */
     public static String notReady(
             Path dir,
-            String causes,
+            Stall causes,
             String console,
             boolean inLab,
             ShellSyntax syntax,
@@ -75,7 +72,7 @@ public final class ReadyText {
         String connect = "";
         if (inLab) {
             connect = "To open a shell for these commands:\n  docker compose run --rm tools\n";
-        } else if (!causes.contains("--allow-unready")) {
+        } else if (!causes.connects()) {
             connect =
                     "To connect kubectl and etcdctl:\n  %s\n"
                             .formatted(env(" --allow-unready", dir, syntax, name));
@@ -89,7 +86,7 @@ public final class ReadyText {
         """
                 .formatted(
                         Detached.NOT_READY,
-                        name.in(causes),
+                        name.in(causes.text()),
                         connect,
                         inLab ? "" : console,
                         Detached.STAYS,

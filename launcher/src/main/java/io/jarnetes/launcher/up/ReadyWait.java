@@ -1,26 +1,25 @@
 package io.jarnetes.launcher.up;
 
+import io.jarnetes.apiserver.server.routes.HealthPaths;
 import io.jarnetes.base.Load;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.advice.Cures;
 import io.jarnetes.launcher.advice.Finding;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.Components;
 import io.jarnetes.launcher.directory.DataDirectory;
-import io.jarnetes.launcher.manifests.Manifests;
-import io.jarnetes.launcher.network.Answer;
+import io.jarnetes.launcher.directory.Prompt;
 import io.jarnetes.launcher.network.ApiProbe;
-import io.jarnetes.launcher.observe.EtcdProbe;
+import io.jarnetes.launcher.observe.Observer;
 import io.jarnetes.launcher.observe.Readiness;
 import io.jarnetes.launcher.text.UserException;
-import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.text.pem.TlsException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -54,12 +53,12 @@ public record ReadyWait(
             Instant launched,
             CompletableFuture<Void> stop,
             Progress shown,
-            Consumer<String> notReady) {
+            Consumer<Stall> notReady) {
         try (StallWatch watch = new StallWatch(directory.path(), diagnoser, components, shown)) {
-            String causes = "";
+            Stall causes = Stall.NONE;
             Instant since = launched;
             while (!stop.isDone()) {
-                CompletableFuture<String> change = watch.change(causes);
+                CompletableFuture<Stall> change = watch.change(causes);
                 CompletableFuture<Object> over =
                         CompletableFuture.anyOf(stop, components.failed(), change);
                 if (readyBefore(
@@ -97,39 +96,24 @@ public record ReadyWait(
      */
     private boolean readyBefore(
             CompletableFuture<?> over, Instant since, StallWatch watch, long pauseNanos) {
-        PkiDirectory pki = credentials.pki();
         // Requests that still wait for an answer mustn't delay the stop or the error.
         AtomicReference<Runnable> abort = new AtomicReference<>(() -> {});
         var _ = over.thenRun(() -> Objects.requireNonNull(abort.get()).run());
         while (!over.isDone()) {
             List<Long> certificates = certificateDates();
-            try (ApiProbe api =
-                            ApiProbe.administrator(lines.apiserverUrl(), pki, ApiProbe.STARTING);
-                    EtcdProbe etcd =
-                            new EtcdProbe(
-                                    api,
-                                    lines.etcdEndpoints(),
-                                    options.insecureEtcd() ? null : pki)) {
-                abort.set(() -> {
-                    api.close();
-                    etcd.close();
-                });
-                Readiness readiness =
-                        new Readiness(
-                                api,
-                                etcd,
-                                Manifests.followed(options),
-                                lines,
-                                directory.identity(),
-                                since,
-                                watch);
+            try (Observer observer =
+                    new Observer(options, lines, directory.identity(), ApiProbe.STARTING)) {
+                abort.set(observer::close);
+                Readiness readiness = new Readiness(observer, since, watch);
                 while (!over.isDone() && certificates.equals(certificateDates())) {
                     if (readiness.look() && noCrashLoop(over)) {
-                        reportFaultyKeys(api, watch);
+                        reportFaultyKeys(observer.api(), watch);
                         return !over.isDone();
                     }
                     LockSupport.parkNanos(pauseNanos);
                 }
+            } catch (CancellationException aborted) {
+                return false;
             } catch (UserException | TlsException | IllegalStateException e) {
                 // The probes' own certificates are damaged.
                 watch.cannotCheck(Sentence.of(e));
@@ -144,7 +128,7 @@ public record ReadyWait(
      */
     private void reportFaultyKeys(ApiProbe api, Progress shown) {
         if (!directory.isFresh() && (credentials.awaitsRepair() || !readsSecrets(api))) {
-            String status = new Cures(directory.path()).jarnetes("status");
+            String status = Prompt.of(directory.path()).jarnetes("status");
             for (Finding finding : diagnoser.faultyKeys()) {
                 shown.notice("%s; `%s` prints the repair".formatted(finding.cause(), status));
             }
@@ -169,18 +153,23 @@ public record ReadyWait(
 
     /** Waits briefly for the API server's own check, which is cheaper than scanning etcd. */
     private static boolean readsSecrets(ApiProbe api) {
-        Answer answer = api.ask(ApiProbe.READS_SECRETS);
-        for (int i = 0; i < SECRETS_POLLS && answer.text().contains("not been read yet"); i++) {
+        for (int i = 0; i < SECRETS_POLLS; i++) {
+            if (api.ask(ApiProbe.READS_SECRETS).ok()) {
+                return true;
+            }
+            if (api.ask(HealthPaths.DAMAGE).json().path("secretsRead").asBoolean(true)) {
+                break;
+            }
             LockSupport.parkNanos(POLL_NANOS);
-            answer = api.ask(ApiProbe.READS_SECRETS);
         }
-        return answer.ok();
+        return api.ask(ApiProbe.READS_SECRETS).ok();
     }
 
     /** Ends a wait with an error as soon as a cause is known. */
-    public static Consumer<String> failWith(String prefix) {
+    public static Consumer<Stall> failWith(String prefix) {
         return causes -> {
-            throw new UserException(prefix + "the control plane can't become ready:\n" + causes);
+            throw new UserException(
+                    prefix + "the control plane can't become ready:\n" + causes.text());
         };
     }
 }

@@ -199,7 +199,7 @@ public final class RunningCluster implements AutoCloseable {
         });
         // Other damage that is there on purpose doesn't make the restore a failure.
         CompletableFuture<Void> over = stop.copy();
-        Consumer<String> onStall =
+        Consumer<Stall> onStall =
                 policy().expectsHealth()
                         ? ReadyWait.failWith("the snapshot is restored, but ")
                         : _ -> over.complete(null);
@@ -231,7 +231,7 @@ public final class RunningCluster implements AutoCloseable {
         }
     }
 
-    private void run(@Nullable Consumer<String> notReady, boolean existing) {
+    private void run(@Nullable Consumer<Stall> notReady, boolean existing) {
         try {
             Files.createDirectories(directory.logs());
         } catch (IOException e) {
@@ -268,7 +268,7 @@ public final class RunningCluster implements AutoCloseable {
                 return;
             }
         }
-        Consumer<String> onStall = notReady != null && existing ? notReady : ReadyWait.failWith("");
+        Consumer<Stall> onStall = notReady != null && existing ? notReady : ReadyWait.failWith("");
         if (readyWait().await(launched, stop, progress, onStall)) {
             announceReady(existing);
         }

@@ -6,6 +6,7 @@ import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.advice.Finding;
 import io.jarnetes.launcher.cluster.Components;
 import io.jarnetes.launcher.directory.DataDirectory;
+import io.jarnetes.launcher.directory.Prompt;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
 import io.jarnetes.launcher.timeout.StopSignal;
 import java.lang.management.ManagementFactory;
@@ -16,7 +17,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import java.util.stream.Collectors;
 
 /**
  * Follows the progress of a start, and looks for the cause when it stalls. It has its own thread,
@@ -48,8 +48,8 @@ public final class StallWatch implements Progress, AutoCloseable {
     private volatile boolean stalled;
     private volatile String awaited = "etcd";
     private volatile String checkError = "";
-    private volatile String causes = "";
-    private CompletableFuture<String> change = new CompletableFuture<>();
+    private volatile Stall causes = Stall.NONE;
+    private CompletableFuture<Stall> change = new CompletableFuture<>();
 
     StallWatch(Path dir, Diagnoser diagnoser, Components components, Progress shown) {
         this.dir = dir;
@@ -84,10 +84,8 @@ public final class StallWatch implements Progress, AutoCloseable {
         checkError = error;
     }
 
-    /**
-     * Completes with the causes once they differ from {@code known}. An empty text means no cause.
-     */
-    synchronized CompletableFuture<String> change(String known) {
+    /** Completes with the causes once they differ from {@code known}. */
+    synchronized CompletableFuture<Stall> change(Stall known) {
         change = new CompletableFuture<>();
         if (!causes.equals(known)) {
             change.complete(causes);
@@ -95,10 +93,10 @@ public final class StallWatch implements Progress, AutoCloseable {
         return change;
     }
 
-    private synchronized void report(String text) {
-        if (!text.equals(causes)) {
-            causes = text;
-            change.complete(text);
+    private synchronized void report(Stall stall) {
+        if (!stall.equals(causes)) {
+            causes = stall;
+            change.complete(stall);
         }
     }
 
@@ -118,7 +116,7 @@ public final class StallWatch implements Progress, AutoCloseable {
             if (!causes.isEmpty()) {
                 timeout = newTimeout();
             } else if (timeout.exhausted()) {
-                report(timeRanOut(timeout));
+                report(new Stall(timeRanOut(timeout), false));
             }
         }
     }
@@ -131,7 +129,7 @@ public final class StallWatch implements Progress, AutoCloseable {
         List<String> names = found.stream().map(Finding::cause).toList();
         unexplained = found.isEmpty() ? unexplained + 1 : 0;
         if (filter.accept(names, System.nanoTime(), stalled, Load.slowdown())) {
-            report(found.stream().map(Finding::text).collect(Collectors.joining("\n\n")));
+            report(Stall.of(found, Prompt.of(dir)));
         } else if (unexplained == DIAGNOSES_BEFORE_LAST_ERROR
                 && !lastError().isEmpty()
                 && !signal.isStopped()) {

@@ -25,7 +25,7 @@ public record StartPlan(
         boolean staticPods,
         boolean inLab,
         @Nullable InitialData from,
-        @Nullable Consumer<String> notReady) {
+        @Nullable Consumer<Stall> notReady) {
 
     /**
      * What the modules above this one add to a cluster.

@@ -6,6 +6,7 @@ import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.launcher.directory.StatusFile;
 import io.jarnetes.launcher.observe.ComponentHealth;
+import io.jarnetes.launcher.observe.Health;
 import io.jarnetes.launcher.observe.HealthCheck;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ class StatusTableTest {
                         .toList());
         List<ComponentHealth> answers =
                 Stream.of("etcd-1", "etcd-2", "kube-scheduler", HealthCheck.NODES)
-                        .map(name -> new ComponentHealth(name, true, "ok", "no", "v", "url"))
+                        .map(name -> new ComponentHealth(name, Health.OK, "", false, "v", "url"))
                         .toList();
         StatusTable table = new StatusTable(answers, StatusFile.read(dir), now);
         assertThat(table.text(100))

@@ -1,8 +1,9 @@
 package io.jarnetes.launcher.challenge.files;
 
-import io.jarnetes.launcher.advice.Cures;
+import io.jarnetes.kubemodel.parts.Container;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.Policy;
+import io.jarnetes.launcher.directory.Prompt;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.os.UserShell;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ public record ChallengePolicy(Path dir) implements Policy {
     }
 
     private String hint() {
-        return "if you are stuck, run `" + new Cures(dir).jarnetes("challenge", "hint") + "`";
+        return "if you are stuck, run `" + Prompt.of(dir).jarnetes("challenge", "hint") + "`";
     }
 
     @Override

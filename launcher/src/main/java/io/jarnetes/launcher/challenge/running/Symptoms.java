@@ -1,8 +1,11 @@
 package io.jarnetes.launcher.challenge.running;
 
-import io.jarnetes.launcher.advice.Cures;
 import io.jarnetes.launcher.advice.Finding;
+import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.observe.ComponentHealth;
+import io.jarnetes.launcher.status.Diagnosis;
+import io.jarnetes.launcher.status.StatusTable;
+import io.jarnetes.launcher.text.Command;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -14,23 +17,33 @@ public final class Symptoms {
 
     private Symptoms() {}
 
-    /** Names the components that aren't healthy. */
-    public static Finding ofComponents(Path dir, List<ComponentHealth> rows) {
+    /**
+     * Replaces findings, if there are any, with the names of the components that aren't healthy.
+     */
+    public static List<Finding> insteadOf(List<Finding> findings, StatusTable table) {
         List<String> unhealthy =
-                rows.stream().filter(row -> !row.healthy()).map(ComponentHealth::name).toList();
+                table.rows().stream()
+                        .filter(row -> !row.healthy())
+                        .map(ComponentHealth::name)
+                        .toList();
         String symptom =
                 unhealthy.isEmpty()
                         ? "all components answer, but something is wrong with the cluster"
                         : "not healthy: " + String.join(", ", unhealthy);
-        return of(dir, List.of(symptom));
+        return findings.isEmpty() ? findings : List.of(of(List.of(symptom)));
     }
 
-    public static Finding of(Path dir, List<String> symptoms) {
-        Cures cures = new Cures(dir);
+    /** The findings that the user of this directory may see. */
+    public static List<Finding> orFindings(Path dir, Diagnosis diagnosis) {
+        List<Finding> all = diagnosis.findings();
+        return ChallengeFiles.isChallenge(dir) ? insteadOf(all, diagnosis.table()) : all;
+    }
+
+    public static Finding of(List<String> symptoms) {
         return new Finding(
                 "challenge",
                 "not shown, because finding it is the challenge",
                 symptoms,
-                List.of(cures.jarnetes("challenge", "hint")));
+                List.of(Command.jarnetes("challenge", "hint")));
     }
 }

@@ -34,11 +34,6 @@ public final class ClientException extends RuntimeException {
         };
     }
 
-    /** Whether an error's text says that etcd's authentication has refused the caller. */
-    public static boolean isDenial(String text) {
-        return text.contains("permission denied") || text.contains("user name");
-    }
-
     /** Whether the member or its leader was missing, so that a later call may succeed. */
     public boolean isUnavailable() {
         return unavailable;

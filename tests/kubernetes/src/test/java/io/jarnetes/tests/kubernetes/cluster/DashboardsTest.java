@@ -9,7 +9,6 @@ import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.network.ApiProbe;
-import io.jarnetes.launcher.observe.EtcdProbe;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.pki.PkiOptions;
 import io.jarnetes.tests.support.Checkout;
@@ -60,7 +59,10 @@ class DashboardsTest {
         UpOptions options = UpOptions.ephemeral(dir.resolve("data"));
         try (ControlPlane cluster = ControlPlane.start(options, Progress.silent());
                 ApiProbe member =
-                        EtcdProbe.probe(cluster.etcdEndpoints().getFirst(), cluster.pki())) {
+                        ApiProbe.member(
+                                cluster.etcdEndpoints().getFirst(),
+                                cluster.pki(),
+                                ApiProbe.STARTING)) {
             // Members measure their round-trip times only a few seconds after they start.
             Eventually.until(
                     "a round trip between members",

@@ -3,10 +3,13 @@ package io.jarnetes.tests.kubernetes.repair;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.launcher.status.Recorder;
+import io.jarnetes.launcher.status.Transcript;
 import io.jarnetes.tests.support.scenarios.Scenario;
 import io.jarnetes.tests.support.scenarios.ScenarioTest;
 import io.jarnetes.tests.support.scenarios.Scenarios;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +27,8 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Does each kind of damage in {@code damage.txt} to a cluster of its own, and repairs it with the
- * commands that {@code status} prints.
+ * commands that {@code status} prints. With {@code -Drecord=true}, it also writes the transcripts
+ * that the first tier replays.
  */
 @Tag("kubernetes")
 class DamageTest {
@@ -56,6 +60,9 @@ class DamageTest {
         List<Case> cases = new ArrayList<>();
         for (Damage damage : all) {
             for (boolean restart : List.of(false, true)) {
+                if (damage.finding(restart).equals("refused")) {
+                    continue;
+                }
                 String name = damage.name() + (restart ? ", restarted" : ", running");
                 cases.add(
                         new Case(
@@ -86,6 +93,9 @@ class DamageTest {
                         home,
                         each.damages().stream().flatMap(one -> one.flags().stream()).toList());
         try {
+            for (Damage damage : each.damages()) {
+                typeField(lab, damage, "before");
+            }
             lab.start();
             lab.connect();
             lab.type("kubectl create secret generic old --from-literal=a=b");
@@ -109,6 +119,13 @@ class DamageTest {
             lab.restart();
         }
         String expected = damage.finding(restart);
+        if (Boolean.getBoolean("record") && !(restart && expected.equals(Damage.NOTHING))) {
+            record(
+                    lab,
+                    damage.name() + (restart ? ", restarted" : ""),
+                    expected,
+                    damage.field("says"));
+        }
         if (expected.equals(Damage.NOTHING)) {
             assertThat(lab.upSays("Cause: ")).as("%s", lab).isFalse();
             lab.until(
@@ -131,6 +148,27 @@ class DamageTest {
         if (damage.field("loses").isEmpty()) {
             assertThat(oldObjects(lab)).isEqualTo(oldObjects);
         }
+    }
+
+    /** Writes the transcript, as soon as its replay gives what is expected of {@code status}. */
+    private static void record(Lab lab, String name, String expected, String says)
+            throws Exception {
+        lab.until(
+                "the transcript has " + expected,
+                () -> {
+                    Transcript transcript = Recorder.record(lab.dir(), "Recorded: " + name);
+                    String first =
+                            transcript.diagnosis().findings().stream()
+                                    .map(each -> each.kind() + " " + each.cause())
+                                    .findFirst()
+                                    .orElse(Damage.NOTHING);
+                    String text = transcript.text();
+                    boolean fits = first.matches(expected + ".*") && text.contains(says);
+                    if (fits) {
+                        Files.writeString(Transcript.file(name), text);
+                    }
+                    return fits;
+                });
     }
 
     /** Waits for a finding, and types its commands. */

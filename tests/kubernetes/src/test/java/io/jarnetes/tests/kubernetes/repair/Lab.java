@@ -67,15 +67,15 @@ final class Lab {
     private JsonNode status = Trees.object();
 
     Lab(Path home, List<String> more) throws IOException {
-        // The space shows whether the commands are quoted.
-        dir = Files.createTempDirectory(home, "lab ").resolve("data");
+        // The space shows whether the commands are quoted. The words must mislead no diagnosis.
+        dir = Files.createTempDirectory(home, "corruption-lab has no data ").resolve("data");
         flags.addAll(
                 List.of(
                         "--data-dir=" + dir,
                         "--ephemeral-ports",
                         "--members=1",
                         "--etcd-arg=unsafe-no-fsync"));
-        flags.addAll(more);
+        more.forEach(flag -> flags.add(flag.replace("$D", dir.toString())));
         own.putAll(Tools.ofEnv(Tools.PATIENT_ETCDCTL).variables());
         own.put("D", dir.toString());
         own.put("PORT", String.valueOf(TestPorts.take(1).getFirst()));
@@ -102,6 +102,10 @@ final class Lab {
         } catch (Exception e) {
             e.printStackTrace(invocation.err());
         }
+    }
+
+    Path dir() {
+        return dir;
     }
 
     boolean upSays(String text) {

@@ -6,9 +6,9 @@ import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.launcher.ControlPlane;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.observe.ComponentHealth;
 import io.jarnetes.launcher.observe.HealthCheck;
+import io.jarnetes.launcher.observe.Observer;
 import io.jarnetes.tests.support.Jar;
 import io.jarnetes.tests.support.Tools;
 import java.io.IOException;
@@ -44,7 +44,7 @@ class RestartTest {
         Set<Thread> threads = Thread.getAllStackTraces().keySet();
         try (ControlPlane cluster =
                 ControlPlane.start(UpOptions.ephemeral(data), Progress.silent())) {
-            List<ComponentHealth> rows = HealthCheck.of(data, Remembered.read(data)).all();
+            List<ComponentHealth> rows = healthOf(data);
             for (int i = 0; i < rows.size(); i++) {
                 String name = cluster.components().get(i).name();
                 cluster.stopComponent(name);
@@ -54,10 +54,7 @@ class RestartTest {
                     new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
                 }
                 cluster.startComponent(name);
-                awaitNone(() ->
-                        HealthCheck.of(data, Remembered.read(data)).all().stream()
-                                .filter(row -> !row.healthy())
-                                .toList());
+                awaitNone(() -> healthOf(data).stream().filter(row -> !row.healthy()).toList());
             }
             // This needs every one of them.
             Tools tools = Tools.ofUp(cluster.kubeconfig());
@@ -127,6 +124,12 @@ class RestartTest {
         try (Jar jar = Jar.start(dir, up)) {
             jar.awaitOutput("ready in ");
             jar.awaitOutput("etcd-3 was removed from etcd's cluster");
+        }
+    }
+
+    private static List<ComponentHealth> healthOf(Path dataDir) {
+        try (Observer observer = Observer.of(dataDir)) {
+            return new HealthCheck(observer).rows();
         }
     }
 }

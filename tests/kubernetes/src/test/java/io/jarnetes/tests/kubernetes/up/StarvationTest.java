@@ -10,7 +10,6 @@ import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.network.ApiProbe;
-import io.jarnetes.launcher.observe.EtcdProbe;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.tests.support.BusyCarriers;
 import io.jarnetes.tests.support.Eventually;
@@ -68,7 +67,8 @@ class StarvationTest {
                     }
                 }
                 try (ApiProbe member =
-                        EtcdProbe.probe(plane.etcdEndpoints().getFirst(), plane.pki())) {
+                        ApiProbe.member(
+                                plane.etcdEndpoints().getFirst(), plane.pki(), ApiProbe.STARTING)) {
                     Eventually.until("etcd's /health", () -> member.get("/health").isPresent());
                 }
                 renewals.forEach((lease, old) ->
