@@ -9,7 +9,7 @@ import io.jarnetes.apiserver.server.authorization.PodIndex;
 import io.jarnetes.apiserver.server.authorization.RbacPolicy;
 import io.jarnetes.apiserver.server.flowcontrol.FlowControl;
 import io.jarnetes.apiserver.server.informers.Informer;
-import io.jarnetes.apiserver.server.overrides.Overrides;
+import io.jarnetes.apiserver.server.lab.Overrides;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.storage.Storage;
 import io.jarnetes.base.Supervisor;

@@ -1,9 +1,9 @@
 package io.jarnetes.apiserver.server;
 
 import io.jarnetes.apiserver.server.health.ComponentPorts;
+import io.jarnetes.apiserver.server.lab.Overrides;
 import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.apiserver.server.options.ApiServerFlags;
-import io.jarnetes.apiserver.server.overrides.Overrides;
 import io.jarnetes.apiserver.server.routes.ServerVersion;
 import io.jarnetes.apiserver.server.storage.Storage;
 import io.jarnetes.apiserver.server.storage.etcd.EtcdConnection;

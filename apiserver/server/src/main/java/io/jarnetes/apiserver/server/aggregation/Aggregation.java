@@ -8,6 +8,7 @@ import io.jarnetes.apiserver.server.discovery.OtherServers;
 import io.jarnetes.apiserver.server.endpoints.request.ApiHandler;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.informers.Informer;
+import io.jarnetes.apiserver.server.lab.SimulatedMetrics;
 import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.reviews.ServiceRoutes;

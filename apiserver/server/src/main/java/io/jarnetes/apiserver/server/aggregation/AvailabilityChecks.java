@@ -5,6 +5,7 @@ import io.jarnetes.apiserver.schema.GroupVersion;
 import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.server.lab.SimulatedMetrics;
 import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
 import io.jarnetes.apiserver.server.registry.Registry;

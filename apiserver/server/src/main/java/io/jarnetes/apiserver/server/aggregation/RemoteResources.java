@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Converts another server's APIResourceList to the form that discovery uses. */
-final class RemoteResources {
+public final class RemoteResources {
 
     private static final JsonMapper MAPPER = JsonMapper.builder().build();
 
@@ -36,7 +36,7 @@ final class RemoteResources {
         return List.copyOf(resources);
     }
 
-    static ResourceDefinition resource(
+    public static ResourceDefinition resource(
             GroupVersion version, String name, JsonNode entry, List<JsonNode> all) {
         GroupVersionKind kind = version.kind(Trees.text(entry, "kind"));
         List<Subresource> subresources =

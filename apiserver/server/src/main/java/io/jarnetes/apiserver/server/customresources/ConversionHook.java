@@ -2,11 +2,11 @@ package io.jarnetes.apiserver.server.customresources;
 
 import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.server.lab.RequestRecorder;
 import io.jarnetes.apiserver.server.reviews.HookClient;
 import io.jarnetes.apiserver.server.reviews.HookClients;
 import io.jarnetes.apiserver.server.reviews.HookException;
 import io.jarnetes.apiserver.server.reviews.SimulatedServerException;
-import io.jarnetes.apiserver.server.trace.RequestRecorder;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.GoJson;
 import io.jarnetes.kubemodel.Trees;

@@ -20,6 +20,7 @@ import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
 import io.jarnetes.apiserver.server.endpoints.request.Query;
 import io.jarnetes.apiserver.server.endpoints.request.RequestInfo;
 import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.server.lab.KubeadmObjects;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.Served;
 import io.jarnetes.apiserver.server.registry.ServedResources;

@@ -1,8 +1,8 @@
 package io.jarnetes.apiserver.server.nodes;
 
 import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.server.lab.Overrides;
 import io.jarnetes.apiserver.server.lookup.Listers;
-import io.jarnetes.apiserver.server.overrides.Overrides;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.Urls;
 import io.jarnetes.net.client.RemoteServer;

@@ -4,7 +4,7 @@ import io.jarnetes.apiserver.server.admission.plugins.AdmissionPlugins;
 import io.jarnetes.apiserver.server.errors.Aggregate;
 import io.jarnetes.apiserver.server.health.ComponentPorts;
 import io.jarnetes.apiserver.server.http.HttpServer;
-import io.jarnetes.apiserver.server.overrides.Overrides;
+import io.jarnetes.apiserver.server.lab.Overrides;
 import io.jarnetes.base.ResourceLines;
 import io.jarnetes.base.compatibility.EffectiveVersion;
 import io.jarnetes.base.compatibility.VersionFlags;

@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.options;
 
-import io.jarnetes.apiserver.server.admission.MissingAddons;
+import io.jarnetes.apiserver.server.lab.MissingAddons;
 import io.jarnetes.apiserver.server.nodes.KubeletConfig;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;

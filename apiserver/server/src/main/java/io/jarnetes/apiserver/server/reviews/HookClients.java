@@ -2,7 +2,7 @@ package io.jarnetes.apiserver.server.reviews;
 
 import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
-import io.jarnetes.apiserver.server.overrides.Overrides.Redirect;
+import io.jarnetes.apiserver.server.lab.Overrides.Redirect;
 import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.base.metrics.RestClientMetrics;
 import io.jarnetes.base.tls.SocketTls;

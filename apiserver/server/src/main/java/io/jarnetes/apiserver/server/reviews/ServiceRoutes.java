@@ -1,8 +1,8 @@
 package io.jarnetes.apiserver.server.reviews;
 
+import io.jarnetes.apiserver.server.lab.Overrides.Redirect;
 import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.apiserver.server.nodes.NodeRoutes;
-import io.jarnetes.apiserver.server.overrides.Overrides.Redirect;
 import io.jarnetes.net.client.RemoteServer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;

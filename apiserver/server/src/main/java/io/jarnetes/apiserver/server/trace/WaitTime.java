@@ -1,5 +1,7 @@
 package io.jarnetes.apiserver.server.trace;
 
+import io.jarnetes.apiserver.server.lab.RequestTrace;
+
 /**
  * How long one request has waited for things that the cluster's operator set up: flow control's
  * queues and admission webhooks. The server's latency objective leaves this time out. It is a

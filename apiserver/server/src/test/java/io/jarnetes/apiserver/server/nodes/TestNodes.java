@@ -1,8 +1,8 @@
 package io.jarnetes.apiserver.server.nodes;
 
 import io.jarnetes.apiserver.server.endpoints.request.Forwarding;
+import io.jarnetes.apiserver.server.lab.Overrides;
 import io.jarnetes.apiserver.server.lookup.Listers;
-import io.jarnetes.apiserver.server.overrides.Overrides;
 import java.time.Duration;
 import java.util.Set;
 

@@ -120,7 +120,7 @@ public final class ServiceAccountValidator {
         }
     }
 
-    static UserInfo user(
+    public static UserInfo user(
             String namespace, String name, String uid, Map<String, List<String>> extra) {
         return new UserInfo(
                 UserInfo.serviceAccountName(namespace, name),

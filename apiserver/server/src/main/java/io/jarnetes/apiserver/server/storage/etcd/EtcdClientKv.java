@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.storage.etcd;
 
-import io.jarnetes.apiserver.server.trace.RequestTrace;
+import io.jarnetes.apiserver.server.lab.RequestTrace;
 import io.jarnetes.etcd.client.EtcdClient;
 import io.jarnetes.etcd.client.EtcdException;
 import io.jarnetes.etcd.client.RangeParts;

@@ -1,4 +1,4 @@
-package io.jarnetes.apiserver.server.admission;
+package io.jarnetes.apiserver.server.lab;
 
 import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.kubemodel.Trees;

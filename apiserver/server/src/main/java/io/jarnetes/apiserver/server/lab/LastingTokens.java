@@ -1,9 +1,9 @@
-package io.jarnetes.apiserver.server.authentication.serviceaccounts;
+package io.jarnetes.apiserver.server.lab;
 
 import io.jarnetes.apiserver.server.authentication.Authentication;
 import io.jarnetes.apiserver.server.authentication.TokenAuthenticator;
+import io.jarnetes.apiserver.server.authentication.serviceaccounts.ServiceAccountValidator;
 import io.jarnetes.apiserver.server.lookup.Listers;
-import io.jarnetes.apiserver.server.overrides.Overrides;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
 import java.util.Map;

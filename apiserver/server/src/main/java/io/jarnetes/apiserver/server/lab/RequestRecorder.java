@@ -1,4 +1,4 @@
-package io.jarnetes.apiserver.server.trace;
+package io.jarnetes.apiserver.server.lab;
 
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.errors.ApiStatus;

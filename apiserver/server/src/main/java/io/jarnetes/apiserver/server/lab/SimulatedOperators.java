@@ -1,5 +1,6 @@
-package io.jarnetes.apiserver.server.admission;
+package io.jarnetes.apiserver.server.lab;
 
+import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;

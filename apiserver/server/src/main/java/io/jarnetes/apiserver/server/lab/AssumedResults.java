@@ -1,4 +1,4 @@
-package io.jarnetes.apiserver.server.admission;
+package io.jarnetes.apiserver.server.lab;
 
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.simulated.PodContainer;

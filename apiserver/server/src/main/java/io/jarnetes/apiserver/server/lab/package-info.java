@@ -1,5 +1,5 @@
 /** What tests change in the API server of {@code up --temporary}. Safe for all threads. */
 @NullMarked
-package io.jarnetes.apiserver.server.overrides;
+package io.jarnetes.apiserver.server.lab;
 
 import org.jspecify.annotations.NullMarked;

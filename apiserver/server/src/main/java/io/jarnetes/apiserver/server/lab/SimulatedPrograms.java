@@ -1,5 +1,7 @@
-package io.jarnetes.apiserver.server.admission;
+package io.jarnetes.apiserver.server.lab;
 
+import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
+import io.jarnetes.apiserver.server.admission.Operation;
 import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;

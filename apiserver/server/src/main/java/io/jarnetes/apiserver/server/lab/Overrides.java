@@ -1,4 +1,4 @@
-package io.jarnetes.apiserver.server.overrides;
+package io.jarnetes.apiserver.server.lab;
 
 import java.util.Map;
 import java.util.UUID;

@@ -1,7 +1,8 @@
-package io.jarnetes.apiserver.server.admission;
+package io.jarnetes.apiserver.server.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.apiserver.server.admission.FakeListers;
 import org.junit.jupiter.api.Test;
 
 class InstalledAddonsTest {

@@ -1,6 +1,5 @@
-package io.jarnetes.apiserver.server.endpoints;
+package io.jarnetes.apiserver.server.lab;
 
-import io.jarnetes.apiserver.server.admission.MissingAddons;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.RequestInfo;
 import io.jarnetes.apiserver.server.errors.ApiException;
@@ -14,7 +13,7 @@ import java.util.function.Consumer;
  * {@code up} lacks. Exercises begin that way. Like {@link MissingAddons}, this needs {@code
  * --missing-addons}.
  */
-record KubeadmObjects(KubeletConfig kubelets) {
+public record KubeadmObjects(KubeletConfig kubelets) {
 
     private static final String SYSTEM = "kube-system";
     private static final String COMPONENT = "(etcd|kube-(apiserver|controller-manager|scheduler))";
@@ -31,7 +30,7 @@ record KubeadmObjects(KubeletConfig kubelets) {
     private static final String MAY_SUCCEED = "kubectl (get|describe)";
 
     /** Returns the error, and adds any hint to it or to the warnings. */
-    ApiException explain(ApiRequest request, ApiException error, Consumer<String> warnings) {
+    public ApiException explain(ApiRequest request, ApiException error, Consumer<String> warnings) {
         Optional<String> hint = error.is("NotFound") ? hint(request) : Optional.empty();
         if (hint.isEmpty() || !isCommand(request, MAY_SUCCEED)) {
             hint.ifPresent(warnings);

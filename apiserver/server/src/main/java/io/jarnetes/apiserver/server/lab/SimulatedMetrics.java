@@ -1,11 +1,11 @@
-package io.jarnetes.apiserver.server.aggregation;
+package io.jarnetes.apiserver.server.lab;
 
 import io.jarnetes.apiserver.schema.ApiGroup;
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.schema.GroupVersion;
 import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.schema.ResourceTable;
-import io.jarnetes.apiserver.server.admission.MissingAddons;
+import io.jarnetes.apiserver.server.aggregation.RemoteResources;
 import io.jarnetes.apiserver.server.endpoints.Warnings;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
@@ -38,9 +38,9 @@ import tools.jackson.databind.node.ObjectNode;
  * Stands in for metrics-server on simulated nodes, with the usage that Pods' annotations give. The
  * answers are computed from the Pods at each request, so nothing runs while nobody asks.
  */
-final class SimulatedMetrics {
+public final class SimulatedMetrics {
 
-    static final GroupVersion VERSION = new GroupVersion("metrics.k8s.io", "v1beta1");
+    public static final GroupVersion VERSION = new GroupVersion("metrics.k8s.io", "v1beta1");
 
     /** That of metrics-server's APIService. */
     private static final int PRIORITY = 100;
@@ -91,19 +91,19 @@ final class SimulatedMetrics {
     }
 
     /** Whether they are turned on, and no CRD has taken their place. */
-    boolean isOn() {
+    public boolean isOn() {
         return !nodes.config().simulatedNodes().isEmpty()
                 && !nodes.config().missingAddons().contains(MissingAddons.METRICS)
                 && !own.all().has(VERSION);
     }
 
-    static boolean isAskedFor(RequestInfo info) {
+    public static boolean isAskedFor(RequestInfo info) {
         return info.isResourceRequest()
                 && info.apiGroup().equals(VERSION.group())
                 && info.apiVersion().equals(VERSION.version());
     }
 
-    static ResourceTable addTo(ResourceTable table) {
+    public static ResourceTable addTo(ResourceTable table) {
         var version = new ApiGroup.ApiVersion(VERSION.version(), PRIORITY);
         return table.plus(
                 List.of(new ApiGroup(VERSION.group(), PRIORITY, List.of(version))),
@@ -126,7 +126,7 @@ final class SimulatedMetrics {
         return plural.equals("pods") ? "PodMetrics" : "NodeMetrics";
     }
 
-    void serve(ApiRequest request, ApiResponse response) {
+    public void serve(ApiRequest request, ApiResponse response) {
         RequestInfo info = request.info();
         boolean pods = info.resource().equals("pods");
         if (!info.subresource().isEmpty()

@@ -1,7 +1,9 @@
-package io.jarnetes.apiserver.server.admission;
+package io.jarnetes.apiserver.server.lab;
 
+import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
+import io.jarnetes.apiserver.server.admission.AdmissionPlugin;
+import io.jarnetes.apiserver.server.admission.Operation;
 import io.jarnetes.apiserver.server.lookup.Listers;
-import io.jarnetes.apiserver.server.trace.RequestRecorder;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.jarnetes.apiserver.server.trace;
+package io.jarnetes.apiserver.server.lab;
 
 import io.jarnetes.base.probe.ProbeEvent;
 import io.jarnetes.base.probe.Tap;
