@@ -28,11 +28,11 @@ import io.jarnetes.apiserver.server.authorization.modes.OrderedAuthorizer;
 import io.jarnetes.apiserver.server.bootstrap.BootstrapPolicy;
 import io.jarnetes.apiserver.server.bootstrap.Signal;
 import io.jarnetes.apiserver.server.flowcontrol.FlowControl;
-import io.jarnetes.apiserver.server.lab.LastingTokens;
 import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.metrics.Metrics;
+import jakarta.inject.Named;
 import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import java.time.Clock;
@@ -55,6 +55,7 @@ interface AccessModule {
             ApiServerConfig config,
             AccessFiles files,
             Listers listers,
+            @Named("tests") TokenAuthenticator ofTests,
             Clock clock,
             Closer closer) {
         List<String> audiences = config.tokens().audiences();
@@ -69,7 +70,7 @@ interface AccessModule {
                         files.keys(),
                         audiences,
                         new ServiceAccountValidator(listers, config.tokens().lookup(), clock)));
-        parts.add(new AudienceAgnostic(new LastingTokens(config.overrides(), listers), audiences));
+        parts.add(new AudienceAgnostic(ofTests, audiences));
         if (config.authentication().bootstrapTokens()) {
             parts.add(new AudienceAgnostic(new BootstrapTokens(listers, clock), audiences));
         }

@@ -17,6 +17,7 @@ import io.jarnetes.apiserver.server.admission.policies.Patches;
 import io.jarnetes.apiserver.server.admission.policies.Policies;
 import io.jarnetes.apiserver.server.admission.webhooks.Webhooks;
 import io.jarnetes.apiserver.server.authorization.Authorizer;
+import io.jarnetes.apiserver.server.lab.LabSettings;
 import io.jarnetes.apiserver.server.lab.MissingAddons;
 import io.jarnetes.apiserver.server.listers.RegistryListers;
 import io.jarnetes.apiserver.server.listers.RegistryNamespaces;
@@ -48,12 +49,6 @@ interface AdmissionModule {
         AdmissionChain chain =
                 plugins.chain(config.admission().enabled(), config.admission().disabled());
         return addons.missing().isEmpty() ? chain : chain.then(addons);
-    }
-
-    @Provides
-    static MissingAddons missingAddons(ApiServerConfig config, Listers listers) {
-        boolean simulated = config.kubelets().simulatesWorkloads();
-        return new MissingAddons(config.kubelets().missingAddons(), simulated, listers);
     }
 
     @Provides
@@ -147,8 +142,9 @@ interface AdmissionModule {
     }
 
     @Provides
-    static NodeRoutes nodes(ApiServerConfig config, Listers listers, AccessFiles files) {
-        return new NodeRoutes(listers, config.kubelets(), files.kubelets(), config.overrides());
+    static NodeRoutes nodes(
+            ApiServerConfig config, Listers listers, AccessFiles files, LabSettings lab) {
+        return new NodeRoutes(listers, config.kubelets(), files.kubelets(), lab.confined());
     }
 
     @Binds

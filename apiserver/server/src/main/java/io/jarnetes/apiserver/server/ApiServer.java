@@ -5,6 +5,7 @@ import io.jarnetes.apiserver.server.bootstrap.Hooks;
 import io.jarnetes.apiserver.server.customresources.CustomResources;
 import io.jarnetes.apiserver.server.http.Deadlines;
 import io.jarnetes.apiserver.server.http.HttpServer;
+import io.jarnetes.apiserver.server.lab.LabSettings;
 import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.apiserver.server.storage.Storage;
 import io.jarnetes.apiserver.server.storage.encryption.Encryption;
@@ -12,7 +13,6 @@ import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.Watchdog;
 import io.jarnetes.base.log.Log;
-import io.jarnetes.base.probe.Tap;
 import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -31,20 +31,22 @@ public final class ApiServer implements AutoCloseable {
     private static final int INFORMERS_LIMIT_SECONDS = 20;
 
     private final ApiServerConfig config;
+    private final LabSettings lab;
     private final ApiServerComponent parts;
     private final CompletableFuture<Throwable> failure;
     private final Supervisor supervisor;
     private final Log log;
 
     private ApiServer(
-            ApiServerConfig config, EtcdConnector etcd, ServerTime time, Tap tap, Log log) {
+            ApiServerConfig config, EtcdConnector etcd, ServerTime time, LabSettings lab, Log log) {
         this.config = config;
+        this.lab = lab;
         this.log = log;
         this.failure = new CompletableFuture<>();
         this.supervisor = new Supervisor(log, failure::complete);
         this.parts =
                 DaggerApiServerComponent.factory()
-                        .create(config, etcd, time.clock(), tap, supervisor, log);
+                        .create(config, etcd, time.clock(), lab, supervisor, log);
     }
 
     /**
@@ -58,7 +60,7 @@ public final class ApiServer implements AutoCloseable {
                 config,
                 EtcdConnector::overGrpc,
                 new ServerTime(),
-                new Tap(),
+                new LabSettings(),
                 log,
                 new CompletableFuture<>());
     }
@@ -72,26 +74,11 @@ public final class ApiServer implements AutoCloseable {
             ApiServerConfig config,
             EtcdConnector etcd,
             ServerTime time,
-            Tap tap,
+            LabSettings lab,
             Log log,
             CompletableFuture<Void> stop)
             throws IOException {
-        return start(new ApiServer(config, etcd, time, tap, log), stop);
-    }
-
-    /** The same, on an etcd that is reached in another way. */
-    static ApiServer start(
-            ApiServerConfig config,
-            EtcdConnector etcd,
-            ServerTime time,
-            Log log,
-            CompletableFuture<Void> stop)
-            throws IOException {
-        return start(new ApiServer(config, etcd, time, new Tap(), log), stop);
-    }
-
-    private static ApiServer start(ApiServer server, CompletableFuture<Void> stop)
-            throws IOException {
+        ApiServer server = new ApiServer(config, etcd, time, lab, log);
         try {
             server.open(stop);
             return server;
@@ -124,16 +111,14 @@ public final class ApiServer implements AutoCloseable {
         closer.add(parts.aggregation(), Aggregation::close);
         Followers followers = closer.add(parts.followers(), Followers::close);
         CompletableFuture<Void> informed =
-                followers
-                        .start(parts.storage(), config.overrides())
-                        .thenRun(() -> hooks.finish(Hooks.INFORMERS));
+                followers.start().thenRun(() -> hooks.finish(Hooks.INFORMERS));
         parts.specialStores().register();
 
         HttpServer server = parts.httpServer();
         server.listen(new InetSocketAddress(config.serving().bind(), config.serving().port()));
         closer.add(server, HttpServer::close);
         closer.add(parts.deadlines(), Deadlines::close).start();
-        if (config.overrides().isRestarted()) {
+        if (lab.overrides().isRestarted()) {
             // Until RBAC is loaded, a test's operator would get 403, which clients don't retry.
             CompletableFuture.anyOf(informed, stop)
                     .completeOnTimeout(false, INFORMERS_LIMIT_SECONDS, TimeUnit.SECONDS)
@@ -154,7 +139,7 @@ public final class ApiServer implements AutoCloseable {
 
     void catchUp() {
         parts.customResources().catchUp();
-        parts.followers().catchUp(storage());
+        parts.followers().catchUp();
     }
 
     Storage storage() {

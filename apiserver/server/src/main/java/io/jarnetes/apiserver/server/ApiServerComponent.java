@@ -9,13 +9,14 @@ import io.jarnetes.apiserver.server.customresources.CustomResources;
 import io.jarnetes.apiserver.server.http.Deadlines;
 import io.jarnetes.apiserver.server.http.HttpServer;
 import io.jarnetes.apiserver.server.http.RequestFilters;
+import io.jarnetes.apiserver.server.lab.LabModule;
+import io.jarnetes.apiserver.server.lab.LabSettings;
 import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.apiserver.server.routes.HealthPaths;
 import io.jarnetes.apiserver.server.storage.Storage;
 import io.jarnetes.apiserver.server.storage.encryption.Encryption;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
-import io.jarnetes.base.probe.Tap;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 
@@ -31,7 +32,8 @@ import java.time.Clock;
             StorageModule.class,
             AccessModule.class,
             AdmissionModule.class,
-            ServingModule.class
+            ServingModule.class,
+            LabModule.class
         })
 interface ApiServerComponent {
 
@@ -81,7 +83,7 @@ interface ApiServerComponent {
                 @BindsInstance ApiServerConfig config,
                 @BindsInstance EtcdConnector etcd,
                 @BindsInstance Clock clock,
-                @BindsInstance Tap tap,
+                @BindsInstance LabSettings lab,
                 @BindsInstance Supervisor supervisor,
                 @BindsInstance Log log);
     }

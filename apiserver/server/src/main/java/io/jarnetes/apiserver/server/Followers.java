@@ -9,7 +9,8 @@ import io.jarnetes.apiserver.server.authorization.PodIndex;
 import io.jarnetes.apiserver.server.authorization.RbacPolicy;
 import io.jarnetes.apiserver.server.flowcontrol.FlowControl;
 import io.jarnetes.apiserver.server.informers.Informer;
-import io.jarnetes.apiserver.server.lab.Overrides;
+import io.jarnetes.apiserver.server.lab.LabSettings;
+import io.jarnetes.apiserver.server.lab.TestOverrides;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.storage.Storage;
 import io.jarnetes.base.Supervisor;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Passes changed objects to the parts whose decisions depend on them. */
@@ -28,17 +30,22 @@ import org.jspecify.annotations.Nullable;
 final class Followers implements AutoCloseable {
 
     private final Registry registry;
+    private final Storage storage;
+    private final TestOverrides overrides;
     private final Metrics metrics;
     private final Supervisor supervisor;
     private final Log log;
     private final List<Follower> followers = new ArrayList<>();
     private final List<Informer> informers = new ArrayList<>();
 
-    private record Follower(String group, String resource, Informer.Sink sink) {}
+    private record Follower(
+            String group, String resource, Informer.Sink sink, Consumer<Informer> onStart) {}
 
     @Inject
     Followers(
             Registry registry,
+            Storage storage,
+            LabSettings lab,
             AccessFiles files,
             PodIndex pods,
             RbacPolicy rbac,
@@ -50,6 +57,8 @@ final class Followers implements AutoCloseable {
             Supervisor supervisor,
             Log log) {
         this.registry = registry;
+        this.storage = storage;
+        this.overrides = lab.overrides();
         this.metrics = metrics;
         this.supervisor = supervisor;
         this.log = log;
@@ -65,8 +74,8 @@ final class Followers implements AutoCloseable {
         }
         add("apiregistration.k8s.io", "apiservices", aggregation);
         String group = "admissionregistration.k8s.io";
-        add(group, "mutatingwebhookconfigurations", webhooks.mutatingConfigurations());
-        add(group, "validatingwebhookconfigurations", webhooks.validatingConfigurations());
+        addWebhooks(group, "mutatingwebhookconfigurations", webhooks.mutatingConfigurations());
+        addWebhooks(group, "validatingwebhookconfigurations", webhooks.validatingConfigurations());
         add(group, "validatingadmissionpolicies", policies.validatingPolicies());
         add(group, "validatingadmissionpolicybindings", policies.validatingBindings());
         add(group, "mutatingadmissionpolicies", policies.mutatingPolicies());
@@ -78,15 +87,34 @@ final class Followers implements AutoCloseable {
     }
 
     private void add(String group, String resource, Informer.Sink sink) {
+        add(group, resource, sink, _ -> {});
+    }
+
+    private void add(
+            String group, String resource, Informer.Sink sink, Consumer<Informer> onStart) {
         if (registry.find(new GroupResource(group, resource), "").isPresent()) {
-            followers.add(new Follower(group, resource, sink));
+            followers.add(new Follower(group, resource, sink, onStart));
         } else {
             sink.replace(Map.of());
         }
     }
 
+    /** A test that serves webhooks expects a new configuration to apply at once. */
+    private void addWebhooks(String group, String resource, Catalog<?> webhooks) {
+        add(
+                group,
+                resource,
+                webhooks,
+                informer ->
+                        webhooks.refreshWith(() -> {
+                            if (overrides.hasRedirects()) {
+                                informer.catchUp(storage);
+                            }
+                        }));
+    }
+
     /** Starts all informers; completes when each has delivered the existing objects. */
-    CompletableFuture<Void> start(Storage storage, Overrides overrides) {
+    CompletableFuture<Void> start() {
         for (Follower each : followers) {
             Informer informer =
                     Informer.start(
@@ -96,21 +124,13 @@ final class Followers implements AutoCloseable {
                             supervisor,
                             log);
             informers.add(informer);
-            if (each.resource().endsWith("webhookconfigurations")
-                    && each.sink() instanceof Catalog<?> webhooks) {
-                // A test that serves webhooks expects a new configuration to apply at once.
-                webhooks.refreshWith(() -> {
-                    if (overrides.hasRedirects()) {
-                        informer.catchUp(storage);
-                    }
-                });
-            }
+            each.onStart().accept(informer);
         }
         return CompletableFuture.allOf(
                 informers.stream().map(Informer::synced).toArray(CompletableFuture[]::new));
     }
 
-    void catchUp(Storage storage) {
+    void catchUp() {
         informers.forEach(informer -> informer.catchUp(storage));
     }
 

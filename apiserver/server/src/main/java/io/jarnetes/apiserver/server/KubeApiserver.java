@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server;
 
 import io.jarnetes.apiserver.server.health.ComponentPorts;
-import io.jarnetes.apiserver.server.lab.Overrides;
+import io.jarnetes.apiserver.server.lab.LabSettings;
 import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.apiserver.server.options.ApiServerFlags;
 import io.jarnetes.apiserver.server.routes.ServerVersion;
@@ -13,7 +13,6 @@ import io.jarnetes.base.Program;
 import io.jarnetes.base.ServiceManager;
 import io.jarnetes.base.log.KlogLog;
 import io.jarnetes.base.log.Log;
-import io.jarnetes.base.probe.Tap;
 import io.jarnetes.text.flags.FlagException;
 import io.jarnetes.text.pem.TlsException;
 import java.io.IOException;
@@ -28,22 +27,17 @@ import org.jspecify.annotations.Nullable;
 /** The program {@code kube-apiserver}. */
 public final class KubeApiserver implements Program {
 
-    private final Tap tap;
-    private final Overrides overrides;
+    private final LabSettings lab;
     private volatile @Nullable ApiServer started;
     private @Nullable EtcdConnection etcd;
     private List<String> etcdServers = List.of();
 
     public KubeApiserver() {
-        this(new Tap(), new Overrides());
+        this(new LabSettings());
     }
 
-    /**
-     * @param tap is told of writes and of their delivery to watches
-     */
-    public KubeApiserver(Tap tap, Overrides overrides) {
-        this.tap = tap;
-        this.overrides = overrides;
+    public KubeApiserver(LabSettings lab) {
+        this.lab = lab;
     }
 
     @Override
@@ -83,7 +77,7 @@ public final class KubeApiserver implements Program {
                     // Connections for --etcd-servers-overrides keep their own endpoints.
                     return members.equals(config.etcd()) ? connected(connection) : connection;
                 };
-        return ApiServer.start(config, connector, invocation.time(), tap, log, invocation.stop());
+        return ApiServer.start(config, connector, invocation.time(), lab, log, invocation.stop());
     }
 
     @Override
@@ -147,7 +141,7 @@ public final class KubeApiserver implements Program {
         log.info("Version: " + ServerVersion.GIT_VERSION);
         try (ApiServer server =
                 start(
-                        flags.config().within(ComponentPorts.of(invocation.env()), overrides),
+                        flags.config().within(ComponentPorts.of(invocation.env())),
                         invocation,
                         log)) {
             started = server;

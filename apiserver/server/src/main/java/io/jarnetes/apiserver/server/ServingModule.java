@@ -12,7 +12,6 @@ import io.jarnetes.apiserver.server.bootstrap.Signal;
 import io.jarnetes.apiserver.server.customresources.CustomResources;
 import io.jarnetes.apiserver.server.discovery.OtherServers;
 import io.jarnetes.apiserver.server.endpoints.Patcher;
-import io.jarnetes.apiserver.server.endpoints.ResourceHandler;
 import io.jarnetes.apiserver.server.endpoints.SchemaPatcher;
 import io.jarnetes.apiserver.server.endpoints.WatchHandler;
 import io.jarnetes.apiserver.server.endpoints.encoding.PrinterTables;
@@ -34,6 +33,7 @@ import io.jarnetes.base.log.Log;
 import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.base.metrics.ProcessMetrics;
 import io.jarnetes.os.Platform;
+import jakarta.inject.Named;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.InstantSource;
@@ -124,7 +124,7 @@ interface ServingModule {
 
     /** Serves resources, and forwards requests for those of aggregated servers. */
     @Provides
-    static ApiHandler resources(ResourceHandler own, Aggregation others) {
+    static ApiHandler resources(@Named("local") ApiHandler own, Aggregation others) {
         return others.before(own);
     }
 

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server;
 
+import io.jarnetes.apiserver.server.lab.LabSettings;
 import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.apiserver.server.options.ApiServerFlags;
 import io.jarnetes.apiserver.server.storage.FakeEtcdKv;
@@ -69,6 +70,7 @@ public final class ServedApi implements AutoCloseable {
                         (config, loops) ->
                                 EtcdConnection.to(config.endpoints().equals(OTHER) ? other : etcd),
                         time,
+                        new LabSettings(),
                         Log.none(),
                         new CompletableFuture<>());
     }

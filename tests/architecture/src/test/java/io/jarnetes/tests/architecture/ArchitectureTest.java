@@ -175,6 +175,18 @@ class ArchitectureTest {
             slices().matching("io.jarnetes.apiserver.server.(**)").should().beFreeOfCycles();
 
     @ArchTest
+    static final ArchRule never5OnlyTheCompositionRootImportsTheLab =
+            noClasses()
+                    .that()
+                    .resideInAPackage("io.jarnetes.apiserver..")
+                    .and()
+                    .resideOutsideOfPackages(
+                            "io.jarnetes.apiserver.server", "io.jarnetes.apiserver.server.lab")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAPackage("io.jarnetes.apiserver.server.lab");
+
+    @ArchTest
     static final ArchRule never5RegistryAndStorageKnowNoEndpoints =
             noClasses()
                     .that()

@@ -7,8 +7,8 @@ import io.jarnetes.apiserver.schema.ResourceTable;
 import io.jarnetes.apiserver.server.discovery.OtherServers;
 import io.jarnetes.apiserver.server.endpoints.request.ApiHandler;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
+import io.jarnetes.apiserver.server.endpoints.request.RequestInfo;
 import io.jarnetes.apiserver.server.informers.Informer;
-import io.jarnetes.apiserver.server.lab.SimulatedMetrics;
 import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.reviews.ServiceRoutes;
@@ -41,7 +41,7 @@ public final class Aggregation implements Informer.Sink, OtherServers, AutoClose
 
     private final FrontProxy proxy;
     private final ServiceRoutes routes;
-    private final SimulatedMetrics simulated;
+    private final FallbackApi fallback;
     private final AvailabilityChecks checks;
     private final AvailabilityMetrics metrics;
     private final Map<String, RemoteApi> byName = new HashMap<>();
@@ -53,17 +53,19 @@ public final class Aggregation implements Informer.Sink, OtherServers, AutoClose
             Listers listers,
             FrontProxy proxy,
             ServiceRoutes routes,
-            SimulatedMetrics simulated,
+            FallbackApi fallback,
             Metrics metrics,
             InstantSource clock,
             Supervisor supervisor,
             Log log) {
         this.proxy = proxy;
         this.routes = routes;
-        this.simulated = simulated;
+        this.fallback = fallback;
         this.metrics = new AvailabilityMetrics(metrics);
 
-        this.checks = new AvailabilityChecks(registry, listers, () -> apis, clock, supervisor, log);
+        this.checks =
+                new AvailabilityChecks(
+                        registry, listers, () -> apis, fallback.version(), clock, supervisor, log);
     }
 
     /** Forwards requests for other servers' groups, and gives all others to {@code own}. */
@@ -71,8 +73,8 @@ public final class Aggregation implements Informer.Sink, OtherServers, AutoClose
         return (request, response) -> {
             RemoteApi api = apis.isEmpty() ? null : find(request).orElse(null);
             boolean document = !request.info().isResourceRequest();
-            if (SimulatedMetrics.isAskedFor(request.info()) && simulatesMetrics()) {
-                simulated.serve(request, response);
+            if (!document && namesFallback(request.info()) && usesFallback()) {
+                fallback.handle(request, response);
             } else if (api == null || (api.simulated() || isReplaced(api)) && document) {
                 own.handle(request, response);
             } else {
@@ -81,14 +83,20 @@ public final class Aggregation implements Informer.Sink, OtherServers, AutoClose
         };
     }
 
-    /** A metrics-server that the user installs takes over only if it really answers. */
-    private boolean simulatesMetrics() {
-        RemoteApi real = apis.get(SimulatedMetrics.VERSION);
-        return simulated.isOn() && (real == null || real.simulated() || !real.available());
+    private boolean namesFallback(RequestInfo info) {
+        GroupVersion version = fallback.version();
+        return info.apiGroup().equals(version.group())
+                && info.apiVersion().equals(version.version());
+    }
+
+    /** A server that the user installs takes over only if it really answers. */
+    private boolean usesFallback() {
+        RemoteApi real = apis.get(fallback.version());
+        return fallback.isOn() && (real == null || real.simulated() || !real.available());
     }
 
     private boolean isReplaced(RemoteApi api) {
-        return api.version().equals(SimulatedMetrics.VERSION) && simulatesMetrics();
+        return api.version().equals(fallback.version()) && usesFallback();
     }
 
     @Override
@@ -121,7 +129,7 @@ public final class Aggregation implements Informer.Sink, OtherServers, AutoClose
     @Override
     public ResourceTable with(ResourceTable own) {
         List<RemoteApi> remote = apis.values().stream().filter(api -> !isReplaced(api)).toList();
-        return with(simulatesMetrics() ? SimulatedMetrics.addTo(own) : own, remote);
+        return with(usesFallback() ? fallback.addTo(own) : own, remote);
     }
 
     private ResourceTable with(ResourceTable own, List<RemoteApi> now) {

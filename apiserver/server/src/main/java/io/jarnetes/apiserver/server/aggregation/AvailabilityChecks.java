@@ -5,7 +5,6 @@ import io.jarnetes.apiserver.schema.GroupVersion;
 import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.lab.SimulatedMetrics;
 import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
 import io.jarnetes.apiserver.server.registry.Registry;
@@ -57,6 +56,7 @@ final class AvailabilityChecks implements AutoCloseable {
     private final Registry registry;
     private final Listers listers;
     private final Supplier<Map<GroupVersion, RemoteApi>> apis;
+    private final GroupVersion fallback;
     private final InstantSource clock;
     private final Supervisor supervisor;
     private final Log log;
@@ -69,12 +69,14 @@ final class AvailabilityChecks implements AutoCloseable {
             Registry registry,
             Listers listers,
             Supplier<Map<GroupVersion, RemoteApi>> apis,
+            GroupVersion fallback,
             InstantSource clock,
             Supervisor supervisor,
             Log log) {
         this.registry = registry;
         this.listers = listers;
         this.apis = apis;
+        this.fallback = fallback;
         this.clock = clock;
         this.supervisor = supervisor;
         this.log = log;
@@ -247,11 +249,11 @@ final class AvailabilityChecks implements AutoCloseable {
             // The API counts as available, because no namespace can be deleted while any API is
             // unavailable.
             resources.put(api.version(), List.of());
-            boolean metrics = api.version().equals(SimulatedMetrics.VERSION);
+            boolean replaced = api.version().equals(fallback);
             return new Finding(
                     "True",
                     RemoteApi.SIMULATED,
-                    e.getMessage() + (metrics ? "" : ", so this API has no resources"));
+                    e.getMessage() + (replaced ? "" : ", so this API has no resources"));
         } catch (IOException e) {
             return Finding.bad(
                     "FailedDiscoveryCheck",

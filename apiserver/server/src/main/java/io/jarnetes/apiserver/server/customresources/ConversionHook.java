@@ -2,11 +2,11 @@ package io.jarnetes.apiserver.server.customresources;
 
 import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.lab.RequestRecorder;
 import io.jarnetes.apiserver.server.reviews.HookClient;
 import io.jarnetes.apiserver.server.reviews.HookClients;
 import io.jarnetes.apiserver.server.reviews.HookException;
 import io.jarnetes.apiserver.server.reviews.SimulatedServerException;
+import io.jarnetes.apiserver.server.trace.RequestListener;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.GoJson;
 import io.jarnetes.kubemodel.Trees;
@@ -47,7 +47,7 @@ record ConversionHook(JsonNode configuration, HookClients clients) {
             converted = ask(sent, to);
         } catch (HookException e) {
             if (e.getCause() instanceof SimulatedServerException) {
-                RequestRecorder.unconverted(from.kind());
+                RequestListener.current().unconverted(from.kind());
             }
             throw ApiException.unclassified(about + " failed: " + e.getMessage());
         }

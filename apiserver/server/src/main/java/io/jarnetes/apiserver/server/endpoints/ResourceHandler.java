@@ -20,7 +20,6 @@ import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
 import io.jarnetes.apiserver.server.endpoints.request.Query;
 import io.jarnetes.apiserver.server.endpoints.request.RequestInfo;
 import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.lab.KubeadmObjects;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.Served;
 import io.jarnetes.apiserver.server.registry.ServedResources;
@@ -54,7 +53,6 @@ public final class ResourceHandler implements ApiHandler {
     private final WriteVerbs writes;
     private final DeleteVerbs deletes;
     private final @Nullable ConnectVerbs connects;
-    private final @Nullable KubeadmObjects kubeadm;
     private final ListForms forms = new ListForms();
 
     /**
@@ -79,10 +77,6 @@ public final class ResourceHandler implements ApiHandler {
         this.registry = registry;
         this.connects =
                 connections == null ? null : new ConnectVerbs(connections, admission, authorizer);
-        this.kubeadm =
-                connections == null || connections.kubelets().missingAddons().isEmpty()
-                        ? null
-                        : new KubeadmObjects(connections.kubelets());
         this.codec = codec;
         this.converter = converter;
         this.tables = tables;
@@ -129,10 +123,8 @@ public final class ResourceHandler implements ApiHandler {
         try {
             run(route, request, response, warnings, snapshot, definition);
         } catch (ApiException refused) {
-            ApiException error =
-                    kubeadm == null ? refused : kubeadm.explain(request, refused, warnings);
             warnings.headers().forEach(each -> response.addHeader(each.getKey(), each.getValue()));
-            throw error;
+            throw refused;
         }
     }
 

@@ -6,13 +6,13 @@ import io.jarnetes.apiserver.server.endpoints.encoding.WatchFrames;
 import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.errors.ApiStatus;
-import io.jarnetes.apiserver.server.lab.RequestTrace;
 import io.jarnetes.apiserver.server.registry.ListOptions;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Store;
 import io.jarnetes.apiserver.server.storage.ObjectWatch;
 import io.jarnetes.apiserver.server.storage.WatchEvent;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
+import io.jarnetes.apiserver.server.trace.RequestListener;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.net.server.ResponseClosedException;
 import java.time.Duration;
@@ -150,7 +150,7 @@ public final class WatchHandler {
                 case WatchEvent.Change change ->
                         encode(change, frames)
                                 .ifPresent(frame -> {
-                                    RequestTrace.notified(change.object().revision());
+                                    RequestListener.current().notified(change.object().revision());
                                     response.write(frame);
                                 });
                 case WatchEvent.Bookmark mark ->

@@ -21,14 +21,11 @@ import io.jarnetes.apiserver.server.flowcontrol.TooManyRequestsException;
 import io.jarnetes.apiserver.server.http.answers.Answers;
 import io.jarnetes.apiserver.server.http.answers.PathMux;
 import io.jarnetes.apiserver.server.http.answers.StatusEncoder;
-import io.jarnetes.apiserver.server.lab.RequestRecorder;
-import io.jarnetes.apiserver.server.lab.RequestTrace;
 import io.jarnetes.apiserver.server.regexp.GoRegexp;
+import io.jarnetes.apiserver.server.trace.RequestListener;
 import io.jarnetes.apiserver.server.trace.WaitTime;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.metrics.Metrics;
-import io.jarnetes.base.probe.RequestNotes;
-import io.jarnetes.base.probe.Tap;
 import io.jarnetes.net.server.ResponseClosedException;
 import io.jarnetes.text.GoDuration;
 import jakarta.inject.Inject;
@@ -39,6 +36,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +63,7 @@ public final class RequestFilters implements Application {
     private final @Nullable Auditor auditor;
     private final Cors cors;
     private final Clock clock;
-    private final Tap tap;
+    private final Function<RequestInfo, RequestListener> listeners;
     private final Log log;
 
     /**
@@ -108,7 +106,7 @@ public final class RequestFilters implements Application {
             Metrics metrics,
             RequestMetrics requests,
             Clock clock,
-            Tap tap,
+            Function<RequestInfo, RequestListener> listeners,
             Log log) {
         this.authenticator = authenticator;
         this.authorizer = authorizer;
@@ -130,7 +128,7 @@ public final class RequestFilters implements Application {
         this.auditor = auditor;
         this.cors = new Cors(settings.corsOrigins());
         this.clock = clock;
-        this.tap = tap;
+        this.listeners = listeners;
         this.log = log;
     }
 
@@ -159,7 +157,7 @@ public final class RequestFilters implements Application {
         }
         WaitTime waited = new WaitTime();
         try {
-            waited.run(noted(info, () -> withDeadline(exchange, info, query, start)));
+            waited.run(observed(info, () -> withDeadline(exchange, info, query, start)));
         } catch (ApiException refused) {
             exchange.refusal(refused.status());
             if (auditor != null && exchange.trail() == null) {
@@ -187,17 +185,9 @@ public final class RequestFilters implements Application {
         }
     }
 
-    private RequestTrace.Work noted(RequestInfo info, RequestTrace.Work work) {
-        RequestNotes notes = tap.notes();
-        if (notes == null) {
-            return work;
-        }
-        String resource = info.isResourceRequest() ? info.resource() : info.path();
-        String target =
-                info.subresource().isEmpty() ? resource : resource + "/" + info.subresource();
-        return () ->
-                new RequestRecorder(notes, info.verb(), target, info.namespace(), info.name())
-                        .run(work);
+    private RequestListener.Work observed(RequestInfo info, RequestListener.Work work) {
+        RequestListener listener = listeners.apply(info);
+        return listener == RequestListener.NONE ? work : () -> listener.run(work);
     }
 
     private void withDeadline(
@@ -260,7 +250,11 @@ public final class RequestFilters implements Application {
         if (trail != null && user != real) {
             trail.impersonates(user, impersonation.constraint(real));
         }
-        RequestRecorder.identified(user.name());
+        RequestListener listener = RequestListener.current();
+        if (listener != RequestListener.NONE) {
+            String agent = exchange.headers().get("User-Agent", "");
+            listener.identified(user.name(), agent, exchange.arrivedNanos());
+        }
         withFlowControl(exchange, info, query, info.attributes(user));
     }
 
@@ -419,24 +413,6 @@ public final class RequestFilters implements Application {
         return body;
     }
 
-    private void withTrace(ApiRequest request, ServerExchange exchange) throws Exception {
-        RequestInfo info = request.info();
-        // A watch may still be open when somebody begins to listen.
-        if (!tap.isOn() && !info.verb().equals("watch")) {
-            resources.handle(request, exchange);
-            return;
-        }
-        String agent = exchange.headers().get("User-Agent", "");
-        new RequestTrace(
-                        tap,
-                        exchange.arrivedNanos(),
-                        request.user().name(),
-                        agent,
-                        info.verb(),
-                        info.path())
-                .run(() -> resources.handle(request, exchange));
-    }
-
     private void dispatch(
             ServerExchange exchange,
             RequestInfo info,
@@ -456,7 +432,7 @@ public final class RequestFilters implements Application {
                         info,
                         info.longRunning() ? Instant.MAX : clock.instant().plus(timeout(query)));
         if (info.isResourceRequest()) {
-            withTrace(request, exchange);
+            resources.handle(request, exchange);
             return;
         }
         ApiHandler handler = paths.find(info.path()).orElse(null);

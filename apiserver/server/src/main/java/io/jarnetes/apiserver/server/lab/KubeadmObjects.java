@@ -1,19 +1,21 @@
 package io.jarnetes.apiserver.server.lab;
 
+import io.jarnetes.apiserver.server.endpoints.Warnings;
+import io.jarnetes.apiserver.server.endpoints.request.ApiHandler;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
+import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
 import io.jarnetes.apiserver.server.endpoints.request.RequestInfo;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.errors.ApiStatus;
 import io.jarnetes.apiserver.server.nodes.KubeletConfig;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * Gives a hint to a user of kubectl who asks for an object that every kubeadm cluster has, and
  * {@code up} lacks. Exercises begin that way. Like {@link MissingAddons}, this needs {@code
  * --missing-addons}.
  */
-public record KubeadmObjects(KubeletConfig kubelets) {
+record KubeadmObjects(KubeletConfig kubelets, ApiHandler resources) implements ApiHandler {
 
     private static final String SYSTEM = "kube-system";
     private static final String COMPONENT = "(etcd|kube-(apiserver|controller-manager|scheduler))";
@@ -29,14 +31,27 @@ public record KubeadmObjects(KubeletConfig kubelets) {
      */
     private static final String MAY_SUCCEED = "kubectl (get|describe)";
 
-    /** Returns the error, and adds any hint to it or to the warnings. */
-    public ApiException explain(ApiRequest request, ApiException error, Consumer<String> warnings) {
-        Optional<String> hint = error.is("NotFound") ? hint(request) : Optional.empty();
+    @Override
+    public void handle(ApiRequest request, ApiResponse response) throws Exception {
+        try {
+            resources.handle(request, response);
+        } catch (ApiException error) {
+            throw explain(request, error, response);
+        }
+    }
+
+    /** Returns the error, and adds any hint to it or to the response's warnings. */
+    private ApiException explain(ApiRequest request, ApiException error, ApiResponse response) {
+        ApiStatus status = error.status();
+        boolean lacksObject =
+                error.is("NotFound")
+                        && status.details() != null
+                        && !status.details().name().isEmpty();
+        Optional<String> hint = lacksObject ? hint(request) : Optional.empty();
         if (hint.isEmpty() || !isCommand(request, MAY_SUCCEED)) {
-            hint.ifPresent(warnings);
+            hint.ifPresent(text -> response.addHeader("Warning", Warnings.header(text)));
             return error;
         }
-        ApiStatus status = error.status();
         String message = status.message() + "\nHint: " + hint.get();
         return new ApiException(
                 new ApiStatus(status.code(), status.reason(), message, status.details()));
@@ -78,7 +93,7 @@ public record KubeadmObjects(KubeletConfig kubelets) {
     private Optional<String> network() {
         return kubelets.simulatesWorkloads()
                 ? Optional.of(
-                        MissingAddons.useWorkers("this cluster has no CoreDNS and no kube-proxy"))
+                        Warning.useWorkers("this cluster has no CoreDNS and no kube-proxy").text())
                 : Optional.empty();
     }
 }

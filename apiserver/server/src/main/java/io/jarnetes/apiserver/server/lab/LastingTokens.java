@@ -10,14 +10,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Accepts the tokens of {@link Overrides}. Unlike a Pod's token, such a token is bound only to its
- * account's name, because a reset may delete the account and the next test may create it again.
+ * Accepts the tokens of {@link TestOverrides}. Unlike a Pod's token, such a token is bound only to
+ * its account's name, because a reset may delete the account and the next test may create it again.
  */
-public record LastingTokens(Overrides overrides, Listers listers) implements TokenAuthenticator {
+record LastingTokens(TestOverrides overrides, Listers listers) implements TokenAuthenticator {
 
     @Override
     public Optional<Authentication> authenticate(String token, List<String> audiences) {
-        Overrides.Name account = overrides.accountOf(token);
+        TestOverrides.Name account = overrides.accountOf(token);
         if (account == null) {
             return Optional.empty();
         }

@@ -1,9 +1,17 @@
 package io.jarnetes.apiserver.server.lab;
 
+import static io.jarnetes.apiserver.server.options.AddonNames.BALANCER;
+import static io.jarnetes.apiserver.server.options.AddonNames.INGRESS;
+import static io.jarnetes.apiserver.server.options.AddonNames.METRICS;
+import static io.jarnetes.apiserver.server.options.AddonNames.POLICY;
+import static io.jarnetes.apiserver.server.options.AddonNames.SECOND_SCHEDULER;
+
 import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.AdmissionPlugin;
 import io.jarnetes.apiserver.server.admission.Operation;
 import io.jarnetes.apiserver.server.lookup.Listers;
+import io.jarnetes.apiserver.server.options.AddonNames;
+import io.jarnetes.apiserver.server.trace.RequestListener;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,33 +25,16 @@ import tools.jackson.databind.node.ObjectNode;
  * Warns whoever creates an object that nothing in this cluster acts on. Upstream has no such
  * plugin, so only {@code --missing-addons} turns it on.
  *
- * @param missing some of {@link #NAMES} and {@link #SECOND_SCHEDULER}, or {@link #NONE}
+ * @param missing see {@link AddonNames}
  * @param simulated whether the nodes are simulated, so that no add-on can run in a Pod
  */
 public record MissingAddons(Set<String> missing, boolean simulated, Listers listers)
         implements AdmissionPlugin {
 
-    private static final String USE_WORKERS = ". Use real workers: jarnetes up --workers 2";
-
-    public static final String METRICS = "metrics-server";
-
     /** For whoever reads the metrics of simulated nodes, or has an autoscaler read them. */
-    public static final String SIMULATED_USAGE =
+    static final String SIMULATED_USAGE =
             "usage is simulated: it comes from the Pods' annotations jarnetes.io/cpu-usage and"
                     + " jarnetes.io/memory-usage; only real workers measure it";
-
-    private static final String POLICY = "network-policy";
-    private static final String INGRESS = "ingress";
-    private static final String BALANCER = "load-balancer";
-
-    /** As {@code up --addons} names them. */
-    public static final List<String> NAMES = List.of(METRICS, POLICY, INGRESS, BALANCER);
-
-    /** Says that the scheduler has no profile besides {@code default-scheduler}. */
-    public static final String SECOND_SCHEDULER = "second-scheduler";
-
-    /** Leaves only the warnings of {@link InstalledAddons} and {@link UnallocatedDevices}. */
-    public static final String NONE = "none";
 
     @Override
     public String name() {
@@ -57,28 +48,31 @@ public record MissingAddons(Set<String> missing, boolean simulated, Listers list
 
     @Override
     public void validate(AdmissionAttributes write) {
-        List<String> warnings =
+        List<Warning> warnings =
                 write.subresource().isEmpty() ? warnings(write, write.object()) : List.of();
         if (!warnings.isEmpty()) {
             // An update is warned of only if it changes the answer, as a Service's new type does.
-            List<String> before = warnings(write, write.oldObject());
-            warnings.stream()
-                    .filter(text -> !before.contains(text))
-                    .forEach(write.warnings().andThen(MissingAddons::warnTest));
+            List<Warning> before = warnings(write, write.oldObject());
+            for (Warning each : warnings) {
+                if (!before.contains(each)) {
+                    write.warnings().accept(each.text());
+                    RequestListener.current().missing(each.problem());
+                }
+            }
         }
     }
 
-    private List<String> warnings(AdmissionAttributes write, @Nullable ObjectNode object) {
+    private List<Warning> warnings(AdmissionAttributes write, @Nullable ObjectNode object) {
         if (object == null) {
             return List.of();
         }
-        List<String> warnings = new ArrayList<>(programs(write, object));
-        UnallocatedDevices.of(write, object).ifPresent(warnings::add);
+        List<Warning> warnings = new ArrayList<>(programs(write, object));
+        UnallocatedDevices.of(write, object).map(Warning::new).ifPresent(warnings::add);
         return warnings;
     }
 
-    private List<String> programs(AdmissionAttributes write, ObjectNode object) {
-        Optional<String> addon = addon(write, object);
+    private List<Warning> programs(AdmissionAttributes write, ObjectNode object) {
+        Optional<Warning> addon = addon(write, object);
         if (addon.isPresent() || !simulated) {
             return addon.map(List::of).orElse(List.of());
         }
@@ -88,7 +82,7 @@ public record MissingAddons(Set<String> missing, boolean simulated, Listers list
                 .warnings(write, object);
     }
 
-    private Optional<String> addon(AdmissionAttributes write, JsonNode object) {
+    private Optional<Warning> addon(AdmissionAttributes write, JsonNode object) {
         return switch (write.resource()) {
             case "services" -> write.group().isEmpty() ? service(object) : Optional.empty();
             case "networkpolicies" ->
@@ -116,22 +110,22 @@ public record MissingAddons(Set<String> missing, boolean simulated, Listers list
         };
     }
 
-    private Optional<String> policy() {
+    private Optional<Warning> policy() {
         return lacks(true, POLICY, "this NetworkPolicy is not enforced")
-                .or(() -> new InstalledAddons(listers).networkPolicy());
+                .or(() -> new InstalledAddons(listers).networkPolicy().map(Warning::new));
     }
 
-    private Optional<String> ingress(JsonNode ingress) {
+    private Optional<Warning> ingress(JsonNode ingress) {
         return lacks(!hasOwnIngress(), INGRESS, "this Ingress gets no address and no traffic")
-                .or(() -> new InstalledAddons(listers).ingress(ingress));
+                .or(() -> new InstalledAddons(listers).ingress(ingress).map(Warning::new));
     }
 
     /** The warning for {@code kubectl top}, whose own error names no cause. */
-    public Optional<String> top() {
+    Optional<Warning> top() {
         return lacks(!hasOwnMetrics(), METRICS, "this cluster has no CPU or memory metrics");
     }
 
-    private Optional<String> service(JsonNode service) {
+    private Optional<Warning> service(JsonNode service) {
         return switch (Trees.text(service, "spec", "type")) {
             case "LoadBalancer" ->
                     lacks(
@@ -143,9 +137,9 @@ public record MissingAddons(Set<String> missing, boolean simulated, Listers list
         };
     }
 
-    private Optional<String> autoscaler() {
+    private Optional<Warning> autoscaler() {
         return simulated && !missing.contains(METRICS)
-                ? Optional.of(SIMULATED_USAGE)
+                ? Optional.of(new Warning(SIMULATED_USAGE))
                 : lacks(!hasOwnMetrics(), METRICS, "this autoscaler gets no CPU or memory metrics");
     }
 
@@ -158,30 +152,20 @@ public record MissingAddons(Set<String> missing, boolean simulated, Listers list
                 .isPresent();
     }
 
-    private Optional<String> lacks(boolean applies, String addon, String effect) {
+    private Optional<Warning> lacks(boolean applies, String addon, String effect) {
         if (!applies || !missing.contains(addon)) {
             return Optional.empty();
         }
-        String cure =
-                simulated
-                        ? useWorkers("%s") + " --addons=%s"
-                        : "%s, unless you have installed something for it: start the workers with"
-                                + " --addons=%2$s, or in Compose with ADDONS=%2$s";
-        return Optional.of(cure.formatted(effect, addon));
+        if (simulated) {
+            return Optional.of(Warning.useWorkers(effect).withAddon(addon));
+        }
+        String text =
+                "%s, unless you have installed something for it: start the workers with"
+                        + " --addons=%2$s, or in Compose with ADDONS=%2$s";
+        return Optional.of(new Warning(text.formatted(effect, addon)));
     }
 
-    private Optional<String> needsWorkers(boolean applies, String effect) {
-        return applies && simulated ? Optional.of(useWorkers(effect)) : Optional.empty();
-    }
-
-    /** Completes a warning about something that simulated nodes can't do. */
-    public static String useWorkers(String effect) {
-        return effect + ": the nodes are simulated" + USE_WORKERS;
-    }
-
-    /** Shows a warning in a Java test's output. A test's cluster can't have real workers. */
-    public static void warnTest(String warning) {
-        int advice = warning.indexOf(USE_WORKERS);
-        RequestRecorder.missing(advice < 0 ? warning : warning.substring(0, advice));
+    private Optional<Warning> needsWorkers(boolean applies, String effect) {
+        return applies && simulated ? Optional.of(Warning.useWorkers(effect)) : Optional.empty();
     }
 }

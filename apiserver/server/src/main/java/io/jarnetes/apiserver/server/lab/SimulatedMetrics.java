@@ -5,6 +5,7 @@ import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.schema.GroupVersion;
 import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.schema.ResourceTable;
+import io.jarnetes.apiserver.server.aggregation.FallbackApi;
 import io.jarnetes.apiserver.server.aggregation.RemoteResources;
 import io.jarnetes.apiserver.server.endpoints.Warnings;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
@@ -13,11 +14,13 @@ import io.jarnetes.apiserver.server.endpoints.request.Query;
 import io.jarnetes.apiserver.server.endpoints.request.RequestInfo;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.nodes.NodeRoutes;
+import io.jarnetes.apiserver.server.options.AddonNames;
 import io.jarnetes.apiserver.server.registry.ListOptions;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.ServedResources;
 import io.jarnetes.apiserver.server.storage.StoredObject;
+import io.jarnetes.apiserver.server.trace.RequestListener;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Quantity;
@@ -38,9 +41,9 @@ import tools.jackson.databind.node.ObjectNode;
  * Stands in for metrics-server on simulated nodes, with the usage that Pods' annotations give. The
  * answers are computed from the Pods at each request, so nothing runs while nobody asks.
  */
-public final class SimulatedMetrics {
+public final class SimulatedMetrics implements FallbackApi {
 
-    public static final GroupVersion VERSION = new GroupVersion("metrics.k8s.io", "v1beta1");
+    private static final GroupVersion VERSION = new GroupVersion("metrics.k8s.io", "v1beta1");
 
     /** That of metrics-server's APIService. */
     private static final int PRIORITY = 100;
@@ -82,7 +85,7 @@ public final class SimulatedMetrics {
     }
 
     @Inject
-    SimulatedMetrics(
+    public SimulatedMetrics(
             Registry registry, NodeRoutes nodes, ServedResources own, InstantSource clock) {
         this.registry = registry;
         this.nodes = nodes;
@@ -91,19 +94,20 @@ public final class SimulatedMetrics {
     }
 
     /** Whether they are turned on, and no CRD has taken their place. */
+    @Override
     public boolean isOn() {
         return !nodes.config().simulatedNodes().isEmpty()
-                && !nodes.config().missingAddons().contains(MissingAddons.METRICS)
+                && !nodes.config().missingAddons().contains(AddonNames.METRICS)
                 && !own.all().has(VERSION);
     }
 
-    public static boolean isAskedFor(RequestInfo info) {
-        return info.isResourceRequest()
-                && info.apiGroup().equals(VERSION.group())
-                && info.apiVersion().equals(VERSION.version());
+    @Override
+    public GroupVersion version() {
+        return VERSION;
     }
 
-    public static ResourceTable addTo(ResourceTable table) {
+    @Override
+    public ResourceTable addTo(ResourceTable table) {
         var version = new ApiGroup.ApiVersion(VERSION.version(), PRIORITY);
         return table.plus(
                 List.of(new ApiGroup(VERSION.group(), PRIORITY, List.of(version))),
@@ -126,7 +130,8 @@ public final class SimulatedMetrics {
         return plural.equals("pods") ? "PodMetrics" : "NodeMetrics";
     }
 
-    public void serve(ApiRequest request, ApiResponse response) {
+    @Override
+    public void handle(ApiRequest request, ApiResponse response) {
         RequestInfo info = request.info();
         boolean pods = info.resource().equals("pods");
         if (!info.subresource().isEmpty()
@@ -163,7 +168,7 @@ public final class SimulatedMetrics {
         } else {
             body.setAll(items.getFirst());
         }
-        MissingAddons.warnTest(MissingAddons.SIMULATED_USAGE);
+        RequestListener.current().missing(MissingAddons.SIMULATED_USAGE);
         Stream.concat(Stream.of(MissingAddons.SIMULATED_USAGE), invalid.stream().limit(1))
                 .forEach(text -> response.addHeader("Warning", Warnings.header(text)));
         response.sendText(200, "application/json", body + "\n");

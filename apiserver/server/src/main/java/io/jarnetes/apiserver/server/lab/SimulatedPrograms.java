@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record SimulatedPrograms(Listers listers, boolean checks, boolean oneScheduler) {
 
-    List<String> warnings(AdmissionAttributes write, ObjectNode tree) {
+    List<Warning> warnings(AdmissionAttributes write, ObjectNode tree) {
         // Nobody reads the warnings of controllers, and their writes should stay cheap.
         if (write.user().name().startsWith("system:")) {
             return List.of();
@@ -29,9 +29,10 @@ record SimulatedPrograms(Listers listers, boolean checks, boolean oneScheduler) 
         KubeObject object = KubeObject.of(tree);
         return switch (write.groupResource()) {
             case "storageclasses.storage.k8s.io" ->
-                    MissingProvisioners.storageClass(tree).stream().toList();
+                    MissingProvisioners.storageClass(tree).map(Warning::new).stream().toList();
             case "persistentvolumeclaims" ->
-                    new MissingProvisioners(listers).claim(tree).stream().toList();
+                    new MissingProvisioners(listers)
+                            .claim(tree).map(Warning::new).stream().toList();
             case "pods" ->
                     Pod.isMirror(tree) ? List.of() : workload(write, object, new Pod(object));
             case "deployments.apps",
@@ -46,9 +47,7 @@ record SimulatedPrograms(Listers listers, boolean checks, boolean oneScheduler) 
             default ->
                     checks && write.operation() == Operation.CREATE
                             ? new SimulatedOperators(listers)
-                                            .customResource(write, object)
-                                            .map(MissingAddons::useWorkers)
-                                            .stream()
+                                    .customResource(write, object).map(Warning::useWorkers).stream()
                                             .toList()
                             : List.of();
         };
@@ -68,8 +67,8 @@ record SimulatedPrograms(Listers listers, boolean checks, boolean oneScheduler) 
         return new Pod(KubeObject.of(pod));
     }
 
-    private List<String> workload(AdmissionAttributes write, KubeObject object, Pod pod) {
-        List<String> warnings = new ArrayList<>();
+    private List<Warning> workload(AdmissionAttributes write, KubeObject object, Pod pod) {
+        List<Warning> warnings = new ArrayList<>();
         List<ObjectNode> claims =
                 new ArrayList<>(Trees.objects(object.spec(), "volumeClaimTemplates"));
         for (JsonNode volume : pod.at("spec", "volumes")) {
@@ -77,16 +76,19 @@ record SimulatedPrograms(Listers listers, boolean checks, boolean oneScheduler) 
                 claims.add(claim);
             }
         }
-        claims.forEach(
-                claim -> new MissingProvisioners(listers).claim(claim).ifPresent(warnings::add));
+        claims.forEach(claim ->
+                new MissingProvisioners(listers)
+                        .claim(claim)
+                        .map(Warning::new)
+                        .ifPresent(warnings::add));
         if (checks) {
-            AssumedResults.of(pod).map(MissingAddons::useWorkers).ifPresent(warnings::add);
-            scheduler(pod).ifPresent(warnings::add);
+            AssumedResults.of(pod).map(Warning::useWorkers).ifPresent(warnings::add);
+            scheduler(pod).map(Warning::new).ifPresent(warnings::add);
         }
         if (checks && write.operation() == Operation.CREATE) {
             new SimulatedOperators(listers)
                     .workload(write, object, pod)
-                    .map(MissingAddons::useWorkers)
+                    .map(Warning::useWorkers)
                     .ifPresent(warnings::add);
         }
         return warnings;

@@ -1,7 +1,6 @@
 package io.jarnetes.apiserver.server.nodes;
 
 import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.lab.Overrides;
 import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.Urls;
@@ -24,10 +23,9 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Decides at which address a kubelet or a Pod is called, and whether at all.
  *
- * @param overrides name the servers of a test that stand in for the Pods of webhooks
+ * @param confined whether to refuse all addresses in objects, which a stranger may have written
  */
-public record NodeRoutes(
-        Listers listers, KubeletConfig config, KubeletTls tls, Overrides overrides) {
+public record NodeRoutes(Listers listers, KubeletConfig config, KubeletTls tls, boolean confined) {
 
     /** A node with this label has a gateway to its Pods, for servers without a route to them. */
     private static final String GATEWAY_LABEL = "jarnetes.io/pod-proxy-port";
@@ -70,7 +68,7 @@ public record NodeRoutes(
         int port =
                 (int) Trees.number(node, 0, "status", "daemonEndpoints", "kubeletEndpoint", "Port");
         Kubelet kubelet = new Kubelet(host(node), port > 0 ? port : config.port());
-        if (overrides.isConfined() && !(isSimulated(name) && kubelet.host().equals("127.0.0.1"))) {
+        if (confined && !(isSimulated(name) && kubelet.host().equals("127.0.0.1"))) {
             throw ApiException.serviceUnavailable(notPermitted(kubelet.host(), kubelet.port()));
         }
         return kubelet;
@@ -85,7 +83,7 @@ public record NodeRoutes(
     }
 
     private void requireUnconfined(String host, int port) throws IOException {
-        if (overrides.isConfined()) {
+        if (confined) {
             throw new IOException(notPermitted(host, port));
         }
     }

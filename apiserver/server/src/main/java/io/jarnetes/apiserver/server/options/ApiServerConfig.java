@@ -5,7 +5,6 @@ import io.jarnetes.apiserver.server.authentication.FrontProxyAuthenticator;
 import io.jarnetes.apiserver.server.authentication.jwt.JwtSettings;
 import io.jarnetes.apiserver.server.authorization.modes.AuthorizerFile;
 import io.jarnetes.apiserver.server.health.ComponentPorts;
-import io.jarnetes.apiserver.server.lab.Overrides;
 import io.jarnetes.apiserver.server.nodes.KubeletConfig;
 import io.jarnetes.apiserver.server.regexp.GoRegexp;
 import io.jarnetes.base.log.RotatedFile;
@@ -33,7 +32,6 @@ import org.jspecify.annotations.Nullable;
  * @param audit which requests are recorded
  * @param kubelets how nodes are called
  * @param components where the other programs are, for {@code kubectl get componentstatuses}
- * @param overrides what a test sets while the server runs
  */
 public record ApiServerConfig(
         Serving serving,
@@ -47,11 +45,10 @@ public record ApiServerConfig(
         Requests requests,
         Audit audit,
         KubeletConfig kubelets,
-        ComponentPorts components,
-        Overrides overrides) {
+        ComponentPorts components) {
 
-    /** The same configuration, with the parts that come from {@code up} instead of flags. */
-    public ApiServerConfig within(ComponentPorts others, Overrides ofTests) {
+    /** The same configuration, with the ports that come from {@code up} instead of flags. */
+    public ApiServerConfig within(ComponentPorts others) {
         return new ApiServerConfig(
                 serving,
                 etcd,
@@ -64,8 +61,7 @@ public record ApiServerConfig(
                 requests,
                 audit,
                 kubelets,
-                others,
-                ofTests);
+                others);
     }
 
     /**

@@ -4,7 +4,6 @@ import io.jarnetes.apiserver.server.admission.plugins.AdmissionPlugins;
 import io.jarnetes.apiserver.server.errors.Aggregate;
 import io.jarnetes.apiserver.server.health.ComponentPorts;
 import io.jarnetes.apiserver.server.http.HttpServer;
-import io.jarnetes.apiserver.server.lab.Overrides;
 import io.jarnetes.base.ResourceLines;
 import io.jarnetes.base.compatibility.EffectiveVersion;
 import io.jarnetes.base.compatibility.VersionFlags;
@@ -232,8 +231,7 @@ public final class ApiServerFlags {
                 requests.config(),
                 audit.config(),
                 kubelets.config(),
-                ComponentPorts.USUAL,
-                new Overrides());
+                ComponentPorts.USUAL);
     }
 
     /** The first or last port of {@code --service-node-port-range}, which may be a single port. */

@@ -1,6 +1,5 @@
 package io.jarnetes.apiserver.server.options;
 
-import io.jarnetes.apiserver.server.lab.MissingAddons;
 import io.jarnetes.apiserver.server.nodes.KubeletConfig;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
@@ -45,10 +44,10 @@ final class KubeletFlags {
             errors.add("--kubelet-timeout can not be negative value");
         }
         for (String addon : missingAddons.get()) {
-            if (!MissingAddons.NAMES.contains(addon)
-                    && !addon.equals(MissingAddons.SECOND_SCHEDULER)
-                    && !addon.equals(MissingAddons.NONE)) {
-                errors.add("--missing-addons " + addon + " must be one of " + MissingAddons.NAMES);
+            if (!AddonNames.ALL.contains(addon)
+                    && !addon.equals(AddonNames.SECOND_SCHEDULER)
+                    && !addon.equals(AddonNames.NONE)) {
+                errors.add("--missing-addons " + addon + " must be one of " + AddonNames.ALL);
             }
         }
     }

@@ -36,10 +36,10 @@ import io.jarnetes.apiserver.server.registry.managedfields.ServerSideApply;
 import io.jarnetes.apiserver.server.routes.NonResourcePaths;
 import io.jarnetes.apiserver.server.routes.PublicAddress;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
+import io.jarnetes.apiserver.server.trace.RequestListener;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.metrics.Metrics;
-import io.jarnetes.base.probe.Tap;
 import io.jarnetes.base.tls.Tls;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
@@ -135,7 +135,7 @@ public final class ReadOnlyServer implements AutoCloseable {
                         metrics,
                         new RequestMetrics(metrics, resources),
                         clock,
-                        new Tap(),
+                        _ -> RequestListener.NONE,
                         log));
     }
 

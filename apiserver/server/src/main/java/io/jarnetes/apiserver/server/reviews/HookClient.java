@@ -5,8 +5,8 @@ import io.jarnetes.apiserver.schema.codec.DecodeException;
 import io.jarnetes.apiserver.schema.codec.MediaType;
 import io.jarnetes.apiserver.schema.codec.RawTree;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
-import io.jarnetes.apiserver.server.lab.Overrides.Redirect;
-import io.jarnetes.apiserver.server.lab.RequestRecorder;
+import io.jarnetes.apiserver.server.reviews.Redirects.Redirect;
+import io.jarnetes.apiserver.server.trace.RequestListener;
 import io.jarnetes.apiserver.server.webhook.ServerErrors;
 import io.jarnetes.base.metrics.RestClientMetrics;
 import io.jarnetes.kubemodel.Trees;
@@ -114,7 +114,8 @@ public final class HookClient {
                     "it is redirected to 127.0.0.1:%s, which must serve HTTPS with the redirect's sslContext() or certificate()"
                             .formatted(redirect.port());
             // The test's client retries for a long time before it shows the error.
-            RequestRecorder.missing("the webhook " + origin + path + " has failed: " + advice);
+            RequestListener.current()
+                    .missing("the webhook " + origin + path + " has failed: " + advice);
             text += "; " + advice;
         }
         return text;

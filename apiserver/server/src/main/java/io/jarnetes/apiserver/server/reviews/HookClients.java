@@ -2,7 +2,7 @@ package io.jarnetes.apiserver.server.reviews;
 
 import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
-import io.jarnetes.apiserver.server.lab.Overrides.Redirect;
+import io.jarnetes.apiserver.server.reviews.Redirects.Redirect;
 import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.base.metrics.RestClientMetrics;
 import io.jarnetes.base.tls.SocketTls;
@@ -32,26 +32,32 @@ public final class HookClients implements AutoCloseable {
     private final Schema schema;
     private final HookCredentials credentials;
     private final ServiceRoutes routes;
+    private final Redirects redirects;
     private final Metrics metrics;
     private final Map<String, HookClient> clients = new LinkedHashMap<>(16, 0.75f, true);
 
     /** Clients that call webhooks without credentials. */
     @Inject
-    public HookClients(Schema schema, ServiceRoutes routes, Metrics metrics) {
-        this(schema, HookCredentials.NONE, routes, metrics);
+    public HookClients(Schema schema, ServiceRoutes routes, Redirects redirects, Metrics metrics) {
+        this(schema, HookCredentials.NONE, routes, redirects, metrics);
     }
 
     private HookClients(
-            Schema schema, HookCredentials credentials, ServiceRoutes routes, Metrics metrics) {
+            Schema schema,
+            HookCredentials credentials,
+            ServiceRoutes routes,
+            Redirects redirects,
+            Metrics metrics) {
         this.schema = schema;
         this.credentials = credentials;
         this.routes = routes;
+        this.redirects = redirects;
         this.metrics = metrics;
     }
 
     /** Clients that call webhooks with these credentials. */
     public HookClients as(HookCredentials others) {
-        return new HookClients(schema, others, routes, metrics);
+        return new HookClients(schema, others, routes, redirects, metrics);
     }
 
     /**
@@ -61,7 +67,7 @@ public final class HookClients implements AutoCloseable {
      */
     public synchronized HookClient of(JsonNode config) throws HookException {
         Redirect redirect =
-                routes.redirectOf(
+                redirects.redirectOf(
                         Trees.text(config, "service", "namespace"),
                         Trees.text(config, "service", "name"));
         String key = redirect == null ? config.toString() : config + " at " + redirect.port();

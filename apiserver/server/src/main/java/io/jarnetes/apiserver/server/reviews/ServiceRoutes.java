@@ -1,11 +1,9 @@
 package io.jarnetes.apiserver.server.reviews;
 
-import io.jarnetes.apiserver.server.lab.Overrides.Redirect;
 import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.apiserver.server.nodes.NodeRoutes;
 import io.jarnetes.net.client.RemoteServer;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the routes to Services, for webhooks and aggregated APIs.
@@ -19,10 +17,5 @@ public record ServiceRoutes(Listers listers, NodeRoutes nodes, RandomGenerator r
      */
     public RemoteServer.Route to(String namespace, String name, int port) {
         return new ServiceRoute(listers, nodes, namespace, name, port, random);
-    }
-
-    /** Where a test serves the Service's webhooks; null if none does. */
-    @Nullable Redirect redirectOf(String namespace, String name) {
-        return nodes.overrides().redirectOf(namespace, name);
     }
 }

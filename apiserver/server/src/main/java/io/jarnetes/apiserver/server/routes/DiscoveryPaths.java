@@ -12,10 +12,10 @@ import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.http.answers.Answers;
 import io.jarnetes.apiserver.server.http.answers.Documents;
 import io.jarnetes.apiserver.server.http.answers.PathMux;
-import io.jarnetes.apiserver.server.lab.MissingAddons;
 import io.jarnetes.apiserver.server.registry.ServedResources;
 import io.jarnetes.base.compatibility.EffectiveVersion;
 import jakarta.inject.Inject;
+import jakarta.inject.Named;
 import java.util.Optional;
 import java.util.function.Supplier;
 import tools.jackson.databind.node.ObjectNode;
@@ -35,6 +35,7 @@ final class DiscoveryPaths {
     /**
      * @param own the resources of this server
      * @param others the resources of aggregated servers
+     * @param topWarning why {@code kubectl top} can't work
      */
     @Inject
     DiscoveryPaths(
@@ -43,20 +44,7 @@ final class DiscoveryPaths {
             OtherServers others,
             PublicAddress address,
             Documents documents,
-            MissingAddons addons) {
-        this(builtIn, own, others, address, documents, addons::top);
-    }
-
-    /**
-     * @param topWarning why {@code kubectl top} can't work
-     */
-    DiscoveryPaths(
-            ResourceTable builtIn,
-            ServedResources own,
-            OtherServers others,
-            PublicAddress address,
-            Documents documents,
-            Supplier<Optional<String>> topWarning) {
+            @Named("top") Supplier<Optional<String>> topWarning) {
         this.builtIn = builtIn;
         this.own = own;
         this.others = others;

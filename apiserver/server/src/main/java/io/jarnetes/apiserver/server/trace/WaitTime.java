@@ -1,11 +1,9 @@
 package io.jarnetes.apiserver.server.trace;
 
-import io.jarnetes.apiserver.server.lab.RequestTrace;
-
 /**
  * How long one request has waited for things that the cluster's operator set up: flow control's
  * queues and admission webhooks. The server's latency objective leaves this time out. It is a
- * scoped value, like {@link RequestTrace}, and only the request's own thread counts.
+ * scoped value, like {@link RequestListener}, and only the request's own thread counts.
  */
 public final class WaitTime {
     private static final ScopedValue<WaitTime> CURRENT = ScopedValue.newInstance();
@@ -13,7 +11,7 @@ public final class WaitTime {
     private long nanos;
 
     /** Runs work whose calls of {@link #waitedSince} count for this request. */
-    public void run(RequestTrace.Work work) throws Exception {
+    public void run(RequestListener.Work work) throws Exception {
         ScopedValue.where(CURRENT, this)
                 .call(() -> {
                     work.run();

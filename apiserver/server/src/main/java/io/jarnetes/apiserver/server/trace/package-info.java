@@ -1,7 +1,4 @@
-/**
- * The API server's part of a write's way, for the console of {@code up}, and its notes for Java
- * tests. A trace belongs to the thread of its request.
- */
+/** What the layers report about the request that their thread serves. */
 @NullMarked
 package io.jarnetes.apiserver.server.trace;
 

@@ -1,7 +1,6 @@
 package io.jarnetes.apiserver.server.nodes;
 
 import io.jarnetes.apiserver.server.endpoints.request.Forwarding;
-import io.jarnetes.apiserver.server.lab.Overrides;
 import io.jarnetes.apiserver.server.lookup.Listers;
 import java.time.Duration;
 import java.util.Set;
@@ -24,6 +23,6 @@ public final class TestNodes {
                         Duration.ofSeconds(30),
                         Set.of(simulated),
                         Set.of());
-        return new NodeRoutes(listers, config, new KubeletTls(config, () -> null), new Overrides());
+        return new NodeRoutes(listers, config, new KubeletTls(config, () -> null), false);
     }
 }

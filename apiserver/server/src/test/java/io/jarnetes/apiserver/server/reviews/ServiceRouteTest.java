@@ -7,7 +7,6 @@ import io.jarnetes.apiserver.server.admission.FakeListers;
 import io.jarnetes.apiserver.server.nodes.NodeRoutes;
 import io.jarnetes.apiserver.server.nodes.TestNodes;
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,6 +27,11 @@ class ServiceRouteTest {
     private ServiceRoute route(String name, int port) {
         return new ServiceRoute(
                 listers, TestNodes.routes(listers, "node-0"), "ns", name, port, new Random(1));
+    }
+
+    private NodeRoutes confined(String... simulated) {
+        NodeRoutes usual = TestNodes.routes(listers, simulated);
+        return new NodeRoutes(listers, usual.config(), usual.tls(), true);
     }
 
     private void slice(String endpoint) {
@@ -53,8 +57,15 @@ class ServiceRouteTest {
                 "",
                 "services",
                 "{'metadata':{'name':'far','namespace':'ns'},'spec':{'type':'ExternalName','externalName':'127.0.0.1'}}");
-        for (ServiceRoute route : List.of(route("hook", 443), route("far", 8443))) {
-            route.nodes().overrides().confine();
+        for (var service : Map.of("hook", 443, "far", 8443).entrySet()) {
+            ServiceRoute route =
+                    new ServiceRoute(
+                            listers,
+                            confined(),
+                            "ns",
+                            service.getKey(),
+                            service.getValue(),
+                            new Random(1));
             assertThatThrownBy(route::find)
                     .hasMessage("dial tcp 127.0.0.1:8443: connect: operation not permitted");
         }
@@ -67,8 +78,7 @@ class ServiceRouteTest {
         Map.of("own", "127.0.0.1", "moved", "127.0.0.2", "added", "127.0.0.1")
                 .forEach((name, host) ->
                         listers.add("", "nodes", node.replace("NAME", name).replace("HOST", host)));
-        NodeRoutes nodes = TestNodes.routes(listers, "own", "moved");
-        nodes.overrides().confine();
+        NodeRoutes nodes = confined("own", "moved");
         assertThat(nodes.kubelet("own").host()).isEqualTo("127.0.0.1");
         assertThatThrownBy(() -> nodes.kubelet("moved")).hasMessageContaining("not permitted");
         assertThatThrownBy(() -> nodes.kubelet("added")).hasMessageContaining("not permitted");

@@ -9,8 +9,8 @@ import io.jarnetes.apiserver.server.admission.Reinvoked;
 import io.jarnetes.apiserver.server.admission.matching.RequestMatcher;
 import io.jarnetes.apiserver.server.admission.matching.VersionedRequest;
 import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.lab.RequestRecorder;
 import io.jarnetes.apiserver.server.reviews.HookException;
+import io.jarnetes.apiserver.server.trace.RequestListener;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubemodel.Trees;
@@ -97,7 +97,7 @@ final class MutatingWebhooks implements AdmissionPlugin {
                 throw ApiException.internalError(String.valueOf(e.getMessage()));
             }
             log.warn("Failed calling webhook, failing open", "err", e.getMessage());
-            RequestRecorder.failedOpen(webhook.name(), String.valueOf(e.getMessage()));
+            RequestListener.current().failedOpen(webhook.name(), String.valueOf(e.getMessage()));
             attributes.annotations().accept("failed-open." + MUTATION + at, webhook.name());
         } finally {
             attributes

@@ -6,8 +6,8 @@ import io.jarnetes.apiserver.server.admission.Catalog;
 import io.jarnetes.apiserver.server.admission.Operation;
 import io.jarnetes.apiserver.server.admission.matching.VersionedRequest;
 import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.lab.RequestRecorder;
 import io.jarnetes.apiserver.server.reviews.HookException;
+import io.jarnetes.apiserver.server.trace.RequestListener;
 import io.jarnetes.apiserver.server.trace.WaitTime;
 import io.jarnetes.base.log.Log;
 import java.util.ArrayList;
@@ -68,7 +68,8 @@ final class ValidatingWebhooks implements AdmissionPlugin {
                 throw ApiException.internalError(String.valueOf(e.getMessage()));
             }
             log.warn("Failed calling webhook, failing open", "err", e.getMessage());
-            RequestRecorder.failedOpen(match.webhook.name(), String.valueOf(e.getMessage()));
+            RequestListener.current()
+                    .failedOpen(match.webhook.name(), String.valueOf(e.getMessage()));
             match.request
                     .attributes()
                     .annotations()
@@ -99,7 +100,7 @@ final class ValidatingWebhooks implements AdmissionPlugin {
             threads.add(
                     Thread.ofVirtual()
                             .name("webhook-" + match.webhook.name())
-                            .start(RequestRecorder.inherited(task)));
+                            .start(RequestListener.current().inherited(task)));
         }
         try {
             for (CompletableFuture<Void> answer : answers) {

@@ -4,11 +4,11 @@ import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.matching.VersionedRequest;
 import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.lab.RequestRecorder;
 import io.jarnetes.apiserver.server.reviews.HookClient;
 import io.jarnetes.apiserver.server.reviews.HookClients;
 import io.jarnetes.apiserver.server.reviews.HookException;
 import io.jarnetes.apiserver.server.reviews.SimulatedServerException;
+import io.jarnetes.apiserver.server.trace.RequestListener;
 import io.jarnetes.apiserver.server.trace.WaitTime;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.GoQuote;
@@ -89,7 +89,7 @@ record WebhookCall(HookClients clients, TreeCodec codec) {
         attributes
                 .warnings()
                 .accept("admission webhook " + GoQuote.of(webhook.name()) + " was skipped: " + why);
-        RequestRecorder.skipped(webhook.name(), why);
+        RequestListener.current().skipped(webhook.name(), why);
         return Trees.object().put("allowed", true);
     }
 

@@ -9,7 +9,6 @@ import io.jarnetes.apiserver.server.admission.Catalog;
 import io.jarnetes.apiserver.server.admission.matching.RequestMatcher;
 import io.jarnetes.apiserver.server.authorization.Authorizer;
 import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.informers.Informer;
 import io.jarnetes.apiserver.server.registry.Served;
 import io.jarnetes.apiserver.server.reviews.HookClients;
 import io.jarnetes.base.log.Log;
@@ -49,12 +48,12 @@ public final class Webhooks {
     }
 
     /** Takes all MutatingWebhookConfigurations. */
-    public Informer.Sink mutatingConfigurations() {
+    public Catalog<?> mutatingConfigurations() {
         return mutating;
     }
 
     /** Takes all ValidatingWebhookConfigurations. */
-    public Informer.Sink validatingConfigurations() {
+    public Catalog<?> validatingConfigurations() {
         return validating;
     }
 

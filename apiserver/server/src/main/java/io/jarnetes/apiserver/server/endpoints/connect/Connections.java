@@ -4,7 +4,6 @@ import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
 import io.jarnetes.apiserver.server.endpoints.request.Forwarding;
 import io.jarnetes.apiserver.server.lookup.Listers;
-import io.jarnetes.apiserver.server.nodes.KubeletConfig;
 import io.jarnetes.apiserver.server.nodes.NodeRoutes;
 import io.jarnetes.net.proxy.ReverseProxy;
 import jakarta.inject.Inject;
@@ -16,7 +15,6 @@ import java.util.random.RandomGenerator;
 public final class Connections {
 
     private final Forwarding forwarding;
-    private final NodeRoutes nodes;
     private final PodLogs logs;
     private final PodStreams streams;
     private final ProxyBackends backends;
@@ -28,14 +26,9 @@ public final class Connections {
     public Connections(
             Listers listers, NodeRoutes nodes, Forwarding forwarding, RandomGenerator random) {
         this.forwarding = forwarding;
-        this.nodes = nodes;
         this.logs = new PodLogs(listers, nodes);
         this.streams = new PodStreams(listers, nodes);
         this.backends = new ProxyBackends(listers, nodes, random);
-    }
-
-    public KubeletConfig kubelets() {
-        return nodes.config();
     }
 
     /** Whether the client asks to switch protocols. */

@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.storage.etcd;
 
-import io.jarnetes.apiserver.server.lab.RequestTrace;
+import io.jarnetes.apiserver.server.trace.RequestListener;
 import io.jarnetes.etcd.client.EtcdClient;
 import io.jarnetes.etcd.client.EtcdException;
 import io.jarnetes.etcd.client.RangeParts;
@@ -115,7 +115,7 @@ public final class EtcdClientKv implements EtcdKv {
         long sentNanos = System.nanoTime();
         OpResult.Txn result = await(client.kv().txn(txn));
         if (result.succeeded()) {
-            RequestTrace.stored(sentNanos, result.header().revision());
+            RequestListener.current().stored(sentNanos, result.header().revision());
         }
         Kv current = null;
         if (!result.succeeded() && result.results().getFirst() instanceof OpResult.Range range) {

@@ -105,6 +105,7 @@ class WebhooksTest {
                 Schema.builtIn(),
                 new ServiceRoutes(
                         new FakeListers(), TestNodes.routes(new FakeListers()), new Random(1)),
+                (_, _) -> null,
                 new Metrics());
     }
 }

@@ -1,16 +1,17 @@
 package io.jarnetes.apiserver.server.lab;
 
+import io.jarnetes.apiserver.server.reviews.Redirects;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tokens and webhook addresses that a test has set, and a challenge's ban on calls. They aren't
- * in etcd, so a reset leaves them alone, and {@code up} passes the same instance to each run of its
- * API server. No request can change them.
+ * The tokens and webhook addresses that a test has set. They aren't in etcd, so a reset leaves them
+ * alone, and {@code up} passes the same instance to each run of its API server. No request can
+ * change them.
  */
-public final class Overrides {
+public final class TestOverrides implements Redirects {
 
     /** Names a ServiceAccount or a Service. */
     public record Name(String namespace, String name) {
@@ -20,28 +21,10 @@ public final class Overrides {
         }
     }
 
-    /**
-     * Where a Service's webhooks are called.
-     *
-     * @param port on 127.0.0.1
-     * @param authority the certificates to trust instead of a {@code caBundle}, in PEM
-     */
-    public record Redirect(int port, String authority) {}
-
     private final Map<Name, String> tokens = new ConcurrentHashMap<>();
     private final Map<String, Name> accounts = new ConcurrentHashMap<>();
     private final Map<Name, Redirect> redirects = new ConcurrentHashMap<>();
     private volatile boolean restarted;
-    private volatile boolean confined;
-
-    /** Keeps the server from calling addresses in objects, which a stranger may have written. */
-    public void confine() {
-        confined = true;
-    }
-
-    public boolean isConfined() {
-        return confined;
-    }
 
     /** Notes that a test restarts the API server, while clients keep sending requests. */
     public void noteRestart() {
@@ -59,7 +42,7 @@ public final class Overrides {
         return token;
     }
 
-    public @Nullable Name accountOf(String token) {
+    @Nullable Name accountOf(String token) {
         return accounts.get(token);
     }
 
@@ -75,6 +58,7 @@ public final class Overrides {
         return !redirects.isEmpty();
     }
 
+    @Override
     public @Nullable Redirect redirectOf(String namespace, String service) {
         return hasRedirects() ? redirects.get(new Name(namespace, service)) : null;
     }
