@@ -1,9 +1,17 @@
 package io.jarnetes.apiserver.server;
 
+import static io.jarnetes.apiserver.server.RandomWrites.FIRST_PORT;
+import static io.jarnetes.apiserver.server.RandomWrites.NAMESPACE;
+import static io.jarnetes.apiserver.server.RandomWrites.PODS;
+import static io.jarnetes.apiserver.server.RandomWrites.SERVICES;
+import static io.jarnetes.apiserver.server.RandomWrites.definition;
+import static io.jarnetes.apiserver.server.RandomWrites.other;
+import static io.jarnetes.apiserver.server.RandomWrites.service;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import io.jarnetes.apiserver.server.RandomWrites.Request;
 import io.jarnetes.apiserver.server.storage.FakeEtcdKv;
 import io.jarnetes.apiserver.server.storage.etcd.EtcdKv;
 import io.jarnetes.kubemodel.Trees;
@@ -48,13 +56,9 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("slow")
 class RefusedWritesTest {
 
-    private static final String NAMESPACE = "/api/v1/namespaces/t";
-    private static final String SERVICES = NAMESPACE + "/services";
-    private static final String PODS = NAMESPACE + "/pods";
     private static final String BUDGETS = "/apis/policy/v1/namespaces/t/poddisruptionbudgets";
     private static final String ADMISSION = "/apis/admissionregistration.k8s.io/v1/";
     private static final String PORTS = "/registry/ranges/servicenodeports";
-    private static final int FIRST_PORT = 30_000;
 
     /** What the server writes by itself. */
     private static final Pattern OWN =
@@ -64,8 +68,6 @@ class RefusedWritesTest {
     @TempDir static Path dir;
     private static FakeEtcdKv etcd;
     private static ReadyApi api;
-
-    private record Request(String method, String path, String body) {}
 
     private static ReadyApi server() throws Exception {
         return new ReadyApi(
@@ -135,8 +137,8 @@ class RefusedWritesTest {
                         Stream.generate(() -> service(random))
                                 .limit(6)
                                 .forEach(each ->
-                                        clients.execute(
-                                                () -> api.call(each.method, each.path, each.body)));
+                                        clients.execute(() ->
+                                                api.call(each.method(), each.path(), each.body())));
                     }
                     assertAllocations("after concurrent writes");
                     if (seed % 40 == 10) {
@@ -229,13 +231,14 @@ class RefusedWritesTest {
         // A CRD that is accepted would be written again later, by its controller.
         boolean dry =
                 dryRun
-                        || (request.path.startsWith(ReadyApi.DEFINITIONS)
-                                && !request.body.matches("(?s).*(Nowhere|'true').*"));
-        String option = !dry ? "" : request.path.contains("?") ? "&dryRun=All" : "?dryRun=All";
+                        || (request.path().startsWith(ReadyApi.DEFINITIONS)
+                                && !request.body().matches("(?s).*(Nowhere|'true').*"));
+        String option = !dry ? "" : request.path().contains("?") ? "&dryRun=All" : "?dryRun=All";
         Map<String, String> before = content();
-        ServedClient.Reply reply = api.call(request.method, request.path + option, request.body);
+        ServedClient.Reply reply =
+                api.call(request.method(), request.path() + option, request.body());
         String what = request + option + ": " + reply.body();
-        if (dry || reply.status() >= 300 || request.path.endsWith("/token")) {
+        if (dry || reply.status() >= 300 || request.path().endsWith("/token")) {
             Map<String, String> after = content();
             String excused = dry ? "none" : excused(request, reply);
             Set<String> changed = new TreeSet<>(before.keySet());
@@ -249,7 +252,7 @@ class RefusedWritesTest {
 
     /** The keys that upstream changes too. */
     private static String excused(Request request, ServedClient.Reply reply) {
-        if (request.path.endsWith("/eviction") && reply.status() == 409) {
+        if (request.path().endsWith("/eviction") && reply.status() == 409) {
             return "/poddisruptionbudgets/";
         }
         return reply.body().matches("(?s).*(AlreadyExists|resourceVersion should not be set).*")
@@ -304,166 +307,5 @@ class RefusedWritesTest {
                                 .mapToObj(bit -> FIRST_PORT + bit))
                 .as(what)
                 .containsExactlyInAnyOrderElementsOf(ports);
-    }
-
-    private static String any(Random random, String... choices) {
-        return choices[random.nextInt(choices.length)];
-    }
-
-    private static String rarely(Random random, String text) {
-        return random.nextInt(8) == 0 ? text : "";
-    }
-
-    private static String metadata(Random random, String name) {
-        return "'metadata':{'name':'%s'%s%s}"
-                .formatted(
-                        name,
-                        rarely(random, ",'labels':{'refuse':'true'}"),
-                        rarely(
-                                random,
-                                any(
-                                        random,
-                                        ",'resourceVersion':'1'",
-                                        ",'annotations':{'-':''}",
-                                        "")));
-    }
-
-    private static Request service(Random random) {
-        String name = any(random, "a", "b", "c", "d", "e", "f");
-        String type =
-                any(
-                        random,
-                        "ClusterIP",
-                        "NodePort",
-                        "NodePort",
-                        "LoadBalancer",
-                        "LoadBalancer",
-                        "ExternalName");
-        List<String> ports = new ArrayList<>();
-        for (int i = random.nextInt(3); i >= 0; i--) {
-            ports.add(
-                    "{'name':'p%d','port':%d,'protocol':'%s','nodePort':%d}"
-                            .formatted(
-                                    i,
-                                    80 + random.nextInt(4),
-                                    any(random, "TCP", "UDP"),
-                                    random.nextInt(3) > 0 ? 0 : FIRST_PORT + random.nextInt(7)));
-        }
-        String more =
-                switch (type) {
-                    case "ExternalName" -> ",'externalName':'x.test'";
-                    case "LoadBalancer" ->
-                            any(
-                                    random,
-                                    "",
-                                    ",'allocateLoadBalancerNodePorts':false",
-                                    ",'externalTrafficPolicy':'Local'",
-                                    ",'externalTrafficPolicy':'Local','healthCheckNodePort':"
-                                            + (FIRST_PORT + random.nextInt(7)));
-                    default -> "";
-                };
-        int host = 1 + random.nextInt(7);
-        String addresses =
-                any(
-                        random,
-                        "",
-                        "",
-                        "",
-                        ",'clusterIP':'None'",
-                        ",'clusterIP':'10.0.0." + host + "'",
-                        ",'clusterIP':'FD00::" + host + "'",
-                        ",'ipFamilyPolicy':'SingleStack'",
-                        ",'ipFamilyPolicy':'RequireDualStack'",
-                        ",'ipFamilyPolicy':'PreferDualStack','clusterIP':'10.0.0.%d','clusterIPs':['10.0.0.%1$d','fd00::%d']"
-                                .formatted(host, 1 + random.nextInt(7)));
-        String body =
-                "{'apiVersion':'v1','kind':'Service',%s,'spec':{'type':'%s','ports':%s%s%s}}"
-                        .formatted(metadata(random, name), type, ports, more, addresses);
-        String path = SERVICES + "/" + name;
-        return switch (random.nextInt(8)) {
-            case 0 -> new Request("DELETE", path, any(random, "", "{'preconditions':{'uid':'x'}}"));
-            case 1 -> new Request("PUT", path, body);
-            case 2 -> new Request("MERGE", path, body);
-            case 3 ->
-                    new Request(
-                            "APPLY", path + "?fieldManager=m&force=" + random.nextBoolean(), body);
-            default -> new Request("POST", SERVICES, body);
-        };
-    }
-
-    private static Request other(Random random) {
-        String name = any(random, "a", "b");
-        String pod = PODS + "/" + name;
-        String metadata = metadata(random, name);
-        return switch (random.nextInt(10)) {
-            case 0, 1 ->
-                    new Request(
-                            "POST",
-                            PODS,
-                            "{%s,'spec':{'containers':[{'name':'c','image':'i'}]}}"
-                                    .formatted(metadata));
-            case 2 ->
-                    new Request(
-                            "POST",
-                            pod + "/binding",
-                            "{%s,'target':{'name':'%s'}}"
-                                    .formatted(metadata, any(random, "n", "n", "")));
-            case 3 ->
-                    new Request(
-                            "MERGE",
-                            pod + "/status",
-                            "{%s,'status':{'phase':'Running','conditions':[{'type':'Ready','status':'%s'}]}}"
-                                    .formatted(metadata, any(random, "True", "True", "False")));
-            case 4, 5 ->
-                    new Request(
-                            "POST",
-                            pod + "/eviction",
-                            "{'apiVersion':'policy/v1','kind':'Eviction',%s,'deleteOptions':{%s}}"
-                                    .formatted(
-                                            metadata,
-                                            any(
-                                                    random,
-                                                    "",
-                                                    "'preconditions':{'uid':'x'}",
-                                                    "'preconditions':{'resourceVersion':'1'}",
-                                                    "'propagationPolicy':'x'")));
-            case 6 ->
-                    new Request(
-                            "POST",
-                            NAMESPACE + "/serviceaccounts/default/token",
-                            "{'spec':{'expirationSeconds':%s,'boundObjectRef':{'apiVersion':'v1','kind':'Pod','name':'%s'}}}"
-                                    .formatted(any(random, "1", "600"), name));
-            case 7 ->
-                    new Request(
-                            "POST",
-                            ReadyApi.DEFINITIONS,
-                            definition(
-                                    any(random, "things", "others"),
-                                    any(random, "Cluster", "Nowhere"),
-                                    rarely(random, "'refuse':'true'")));
-            case 8 ->
-                    new Request(
-                            "DELETE",
-                            any(random, ReadyApi.DEFINITIONS + "/things.x.test", NAMESPACE),
-                            "{'preconditions':{'uid':'x'}}");
-            default ->
-                    new Request(
-                            "APPLY",
-                            "/apis/x.test/v1/things/"
-                                    + name
-                                    + "?fieldManager="
-                                    + any(random, "m", "n"),
-                            "{'apiVersion':'x.test/v1','kind':'Thing',%s,'size':%d}"
-                                    .formatted(metadata, random.nextInt(4)));
-        };
-    }
-
-    private static String definition(String plural, String scope, String labels) {
-        return """
-        {'metadata':{'name':'%s.x.test','labels':{%s}},'spec':{'group':'x.test','scope':'%s',
-        'names':{'plural':'%1$s','kind':'Thing'},'versions':[{'name':'v1','served':true,'storage':true,
-        'schema':{'openAPIV3Schema':{'type':'object','properties':{'size':{'type':'integer','maximum':2}}}}}]}}\
-        """
-                .formatted(plural, labels, scope);
     }
 }

@@ -1,8 +1,5 @@
 package io.jarnetes.apiserver.server.http;
 
-import io.jarnetes.apiserver.server.authentication.Authentication;
-import io.jarnetes.apiserver.server.authentication.AuthenticationException;
-import io.jarnetes.apiserver.server.authentication.AuthenticationRequest;
 import io.jarnetes.apiserver.server.authentication.Authenticator;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.authorization.Attributes;
@@ -14,10 +11,7 @@ import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.RequestInfo;
 import io.jarnetes.apiserver.server.endpoints.request.RequestInfoResolver;
 import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.flowcontrol.Flow;
 import io.jarnetes.apiserver.server.flowcontrol.FlowControl;
-import io.jarnetes.apiserver.server.flowcontrol.Seat;
-import io.jarnetes.apiserver.server.flowcontrol.TooManyRequestsException;
 import io.jarnetes.apiserver.server.http.answers.Answers;
 import io.jarnetes.apiserver.server.http.answers.PathMux;
 import io.jarnetes.apiserver.server.http.answers.StatusEncoder;
@@ -33,7 +27,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
@@ -47,16 +40,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RequestFilters implements Application {
 
-    private final Authenticator authenticator;
+    private final RequestAuthentication authentication;
     private final Authorizer authorizer;
     private final Impersonation impersonation;
     private final ApiHandler resources;
     private final PathMux paths;
-    private final InflightLimiter limiter;
+    private final RequestLimits limits;
     private final AccessMetrics access;
     private final RequestMetrics requests;
-    private final @Nullable FlowControl flows;
-    private final ToIntFunction<Attributes> objects;
     private final FailedRequests failures;
     private final Settings settings;
     private final Deadlines deadlines;
@@ -64,7 +55,6 @@ public final class RequestFilters implements Application {
     private final Cors cors;
     private final Clock clock;
     private final Function<RequestInfo, RequestListener> listeners;
-    private final Log log;
 
     /**
      * The settings for all requests, from {@code kube-apiserver}'s flags.
@@ -108,20 +98,21 @@ public final class RequestFilters implements Application {
             Clock clock,
             Function<RequestInfo, RequestListener> listeners,
             Log log) {
-        this.authenticator = authenticator;
         this.authorizer = authorizer;
         this.impersonation = new Impersonation(authorizer);
         this.resources = resources;
         this.paths = paths;
-        this.flows = flows;
-        this.objects = objects;
         this.failures = new FailedRequests(statuses, log);
-        this.limiter =
+        InflightLimiter limiter =
                 flows == null
                         ? new InflightLimiter(
                                 settings.maxInFlight(), settings.maxMutatingInFlight())
                         : new InflightLimiter(0, 0);
         this.access = new AccessMetrics(metrics, limiter);
+        this.authentication = new RequestAuthentication(authenticator, access, log);
+        this.limits =
+                new RequestLimits(
+                        flows, objects, limiter, access, requests, this::withAuthorization);
         this.requests = requests;
         this.settings = settings;
         this.deadlines = deadlines;
@@ -129,7 +120,6 @@ public final class RequestFilters implements Application {
         this.cors = new Cors(settings.corsOrigins());
         this.clock = clock;
         this.listeners = listeners;
-        this.log = log;
     }
 
     @Override
@@ -237,7 +227,7 @@ public final class RequestFilters implements Application {
         if (cors.answers(exchange)) {
             return;
         }
-        UserInfo user = identify(exchange, info.path());
+        UserInfo user = authentication.identify(exchange, info.path());
         Attributes asked = info.attributes(user);
         AuditTrail trail = auditor == null ? null : auditor.begin(exchange, asked, user);
         exchange.trail(trail);
@@ -255,76 +245,7 @@ public final class RequestFilters implements Application {
             String agent = exchange.headers().get("User-Agent", "");
             listener.identified(user.name(), agent, exchange.arrivedNanos());
         }
-        withFlowControl(exchange, info, query, info.attributes(user));
-    }
-
-    private void withFlowControl(
-            ServerExchange exchange,
-            RequestInfo info,
-            Map<String, List<String>> query,
-            Attributes asked)
-            throws Exception {
-        boolean watching = info.verb().equals("watch");
-        try (Seat seat =
-                exchange.longRunning() && !watching ? null : seat(exchange, asked, query)) {
-            if (seat != null && watching) {
-                // Once a watch has begun, it costs little, so its seat is freed.
-                exchange.onStart(seat::close);
-            }
-            withInFlightLimit(exchange, info, query, asked);
-        } catch (TooManyRequestsException e) {
-            drop(exchange, info, query, asked);
-        }
-    }
-
-    private void drop(
-            ServerExchange exchange,
-            RequestInfo info,
-            Map<String, List<String>> query,
-            Attributes asked) {
-        access.rejected(!asked.readOnly());
-        requests.dropped(exchange, info, query.containsKey("dryRun"));
-        Answers.tooManyRequests(exchange);
-    }
-
-    /**
-     * The request's seat in flow control; null if flow control is off or has no configuration yet.
-     */
-    private @Nullable Seat seat(
-            ServerExchange exchange, Attributes asked, Map<String, List<String>> query)
-            throws TooManyRequestsException {
-        Flow flow = flows == null ? null : flows.classify(asked);
-        if (flows == null || flow == null) {
-            return null;
-        }
-        exchange.preset("X-Kubernetes-Pf-Flowschema-Uid", flow.schemaUid());
-        exchange.preset("X-Kubernetes-Pf-Prioritylevel-Uid", flow.levelUid());
-        boolean all = asked.verb().equals("list") || query.containsKey("sendInitialEvents");
-        int size = all ? objects.applyAsInt(asked) : 1;
-        long start = System.nanoTime();
-        Seat seat = flows.enter(flow, asked, size, exchange::closed, exchange::onClose);
-        WaitTime.waitedSince(start);
-        return seat;
-    }
-
-    private void withInFlightLimit(
-            ServerExchange exchange,
-            RequestInfo info,
-            Map<String, List<String>> query,
-            Attributes asked)
-            throws Exception {
-        boolean counted = !exchange.longRunning() && !asked.user().inGroup(UserInfo.GROUP_MASTERS);
-        if (counted && !limiter.enter(info.verb())) {
-            drop(exchange, info, query, asked);
-            return;
-        }
-        try {
-            withAuthorization(exchange, info, query, asked);
-        } finally {
-            if (counted) {
-                limiter.leave(info.verb());
-            }
-        }
+        limits.withFlowControl(exchange, info, query, info.attributes(user));
     }
 
     private void withAuthorization(
@@ -342,49 +263,6 @@ public final class RequestFilters implements Application {
         }
         enforce(decision, asked, exchange.trail());
         dispatch(exchange, info, query, asked.user());
-    }
-
-    /** As upstream, gives a client without credentials one request for each HTTP/2 connection. */
-    private UserInfo identify(ServerExchange exchange, String path) {
-        boolean known = false;
-        try {
-            UserInfo user = authenticate(exchange, path);
-            known =
-                    !user.name().equals(UserInfo.ANONYMOUS)
-                            && !user.inGroup(UserInfo.GROUP_UNAUTHENTICATED);
-            return user;
-        } finally {
-            if (known) {
-                exchange.connection().client().markAuthenticated();
-            } else {
-                exchange.askToReconnect();
-            }
-        }
-    }
-
-    private UserInfo authenticate(ServerExchange exchange, String path) {
-        AuthenticationRequest request =
-                new AuthenticationRequest(
-                        name -> exchange.headers().getAll(name),
-                        exchange.headers().names().stream()
-                                .map(name -> name.toLowerCase(Locale.ROOT))
-                                .toList(),
-                        exchange.connection().clientCertificates(),
-                        List.of(),
-                        path);
-        access.presented(request.clientCertificates());
-        try {
-            Authentication found = authenticator.authenticate(request).orElse(null);
-            if (found != null) {
-                access.authenticated("success");
-                return found.user();
-            }
-            access.authenticated("failure");
-        } catch (AuthenticationException e) {
-            access.authenticated("error");
-            log.error("Unable to authenticate the request", "err", e.getMessage());
-        }
-        throw ApiException.unauthorized();
     }
 
     private void enforce(Decision decision, Attributes asked, @Nullable AuditTrail trail) {

@@ -1,7 +1,6 @@
 package io.jarnetes.apiserver.server.registry;
 
 import io.jarnetes.apiserver.server.errors.FieldErrors;
-import io.jarnetes.apiserver.server.registry.generic.GenericStore;
 import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The part of reading and writing objects that is specific to a kind (upstream's {@code
  * RESTCreateStrategy}, {@code RESTUpdateStrategy} and {@code RESTDeleteStrategy}). Everything has a
- * default: a kind overrides only what it does differently. {@link GenericStore} handles metadata,
+ * default: a kind overrides only what it does differently. {@code GenericStore} handles metadata,
  * status and generation.
  */
 public interface Strategy {

@@ -9,7 +9,6 @@ import io.jarnetes.base.log.Log;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -44,8 +43,8 @@ final class Cacher implements EtcdFeed.Sink {
     private final ObjectDecoder decoder;
     private final Supervisor supervisor;
     private final BargingLock lock = new BargingLock();
-    private final IndexedWatchers watchers = new IndexedWatchers();
     private final EventHistory history;
+    private final CacheWatches watches;
     private final EventBudget budget;
     private final EarlyEvents early = new EarlyEvents();
     private final CachedObjects contents;
@@ -73,6 +72,7 @@ final class Cacher implements EtcdFeed.Sink {
             Log log) {
         this.budget = budget;
         this.history = new EventHistory(budget);
+        this.watches = new CacheWatches(history, budget, this::freshness, lock);
         this.supervisor = supervisor;
         this.contents = new CachedObjects(decoder, log);
         this.kv = kv;
@@ -162,12 +162,10 @@ final class Cacher implements EtcdFeed.Sink {
     /** A watch of the changes after {@code since}; EXPIRED if they are no longer kept. */
     CacheWatcher watchSince(Selection selection, boolean bookmarks, long since) {
         if (!lockLoaded(0)) {
-            return ended(selection, Collections.emptyIterator(), null);
+            return CacheWatches.ended(selection, Collections.emptyIterator(), null);
         }
         try {
-            List<WatchEvent> missed = history.since(since, selection);
-            return register(
-                    selection, bookmarks, missed.iterator(), null, Math.max(since, history.last()));
+            return watches.since(since, selection, bookmarks);
         } finally {
             lock.unlock();
         }
@@ -183,53 +181,16 @@ final class Cacher implements EtcdFeed.Sink {
             Selection selection, boolean bookmarks, long notOlderThan, boolean markEnd) {
         if (!lockLoaded(notOlderThan)) {
             View last = view(notOlderThan);
-            return ended(
+            return CacheWatches.ended(
                     selection,
                     last.additions(selection),
                     markEnd ? new WatchEvent.Bookmark(last.revision(), true) : null);
         }
         try {
-            long now = present();
-            return register(
-                    selection,
-                    bookmarks,
-                    contents.at(now).additions(selection),
-                    markEnd ? new WatchEvent.Bookmark(now, true) : null,
-                    now);
+            return watches.from(contents.at(present()), selection, bookmarks, markEnd);
         } finally {
             lock.unlock();
         }
-    }
-
-    /** A watch that has only its initial events. */
-    private static CacheWatcher ended(
-            Selection selection,
-            Iterator<WatchEvent> initial,
-            WatchEvent.@Nullable Bookmark initialEnd) {
-        CacheWatcher watcher =
-                new CacheWatcher(selection, false, initial, initialEnd, 0, 0, () -> 0, _ -> {});
-        watcher.end();
-        return watcher;
-    }
-
-    private CacheWatcher register(
-            Selection selection,
-            boolean bookmarks,
-            Iterator<WatchEvent> initial,
-            WatchEvent.@Nullable Bookmark initialEnd,
-            long after) {
-        CacheWatcher watcher =
-                new CacheWatcher(
-                        selection,
-                        bookmarks,
-                        initial,
-                        initialEnd,
-                        after,
-                        budget.shareBytes(),
-                        this::freshness,
-                        this::forget);
-        watchers.add(watcher);
-        return watcher;
     }
 
     /**
@@ -238,18 +199,9 @@ final class Cacher implements EtcdFeed.Sink {
      */
     long announceChanges() {
         return lock.get(() -> {
-            watchers.announce(applied);
+            watches.announce(applied);
             return Math.max(applied, early.origin());
         });
-    }
-
-    private void forget(CacheWatcher watcher) {
-        lock.lock();
-        try {
-            watchers.remove(watcher);
-        } finally {
-            lock.unlock();
-        }
     }
 
     /**
@@ -317,7 +269,8 @@ final class Cacher implements EtcdFeed.Sink {
             boolean installed = false;
             while (!installed) {
                 int before = turns();
-                View loaded = read();
+                // Read where the feed began, so that watches can start there.
+                View loaded = View.loadOrNewest(kv, prefix, decoder, lock.get(early::origin));
                 installed = feed.execute(() -> install(loaded, before)).join();
             }
             done.complete(null);
@@ -333,22 +286,6 @@ final class Cacher implements EtcdFeed.Sink {
                 throw error;
             }
         }
-    }
-
-    private View read() {
-        // Read at the revision where the feed began, so that watches can start there. If it has
-        // been compacted, the newest state has to do.
-        long since = lock.get(early::origin);
-        if (since > 0) {
-            try {
-                return View.load(kv, prefix, decoder, since);
-            } catch (StorageException e) {
-                if (e.kind() != StorageException.Kind.EXPIRED) {
-                    throw e;
-                }
-            }
-        }
-        return View.load(kv, prefix, decoder, 0);
     }
 
     /**
@@ -413,18 +350,13 @@ final class Cacher implements EtcdFeed.Sink {
         applied = change.modRevision();
         CacheEvent seen = contents.apply(event);
         if (seen != null) {
-            publish(seen);
+            watches.publish(seen);
         }
     }
 
     /** See {@link EventHistory#forgetBefore}. */
     void forgetBefore(long revision) {
         lock.run(() -> history.forgetBefore(revision));
-    }
-
-    private void publish(CacheEvent event) {
-        history.add(event);
-        watchers.concernedBy(event).forEach(watcher -> watcher.offer(event));
     }
 
     List<StorageException> unreadable(int most) {
@@ -465,9 +397,8 @@ final class Cacher implements EtcdFeed.Sink {
                 state = State.IDLE;
             }
             contents.clear();
-            history.clear();
             early.take();
-            return watchers.clear();
+            return watches.clear();
         } finally {
             lock.unlock();
         }

@@ -43,6 +43,18 @@ record View(SortedSnapshot<StoredObject> objects, SortedSnapshot<Broken> broken,
         return new View(loading.objects, loading.broken, revision);
     }
 
+    /** The same, but reads the newest state if that revision has been compacted. */
+    static View loadOrNewest(EtcdKv kv, String prefix, ObjectDecoder decoder, long at) {
+        try {
+            return load(kv, prefix, decoder, at);
+        } catch (StorageException e) {
+            if (at == 0 || e.kind() != StorageException.Kind.EXPIRED) {
+                throw e;
+            }
+            return load(kv, prefix, decoder, 0);
+        }
+    }
+
     /** Collects the objects while they are read. */
     private static final class Loading implements Consumer<EtcdKv.Kv> {
         private final ObjectDecoder decoder;
