@@ -21,7 +21,7 @@ class RegistryChangesTest {
     private void written(String key, long revision) {
         byte[] name = ("/registry/" + key).getBytes(StandardCharsets.UTF_8);
         KeyValue kv = new KeyValue(name, new byte[0], revision, revision, 1, 0);
-        changes.onEvents(revision, List.of(new Event(false, kv, null)));
+        changes.onEvents(revision, List.of(new Event(false, kv)));
     }
 
     private boolean quietAfter(long revision, Runnable ask) {

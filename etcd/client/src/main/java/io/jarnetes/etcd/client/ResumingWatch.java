@@ -4,7 +4,6 @@ import io.grpc.Status;
 import io.jarnetes.etcd.client.WatchListener.Event;
 import io.jarnetes.etcd.client.grpc.MemberCall;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchCreateRequest;
-import io.jarnetes.etcd.proto.etcdserverpb.WatchCreateRequest.FilterType;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchProgressRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchRequest;
@@ -146,8 +145,7 @@ final class ResumingWatch implements WatchClient.Watch {
             fragments.add(
                     new Event(
                             event.getType() == io.jarnetes.etcd.proto.mvccpb.Event.EventType.DELETE,
-                            Wire.keyValue(event.getKv()),
-                            event.hasPrevKv() ? Wire.keyValue(event.getPrevKv()) : null));
+                            Wire.keyValue(event.getKv())));
         }
         if (response.getFragment()) {
             return;
@@ -180,21 +178,13 @@ final class ResumingWatch implements WatchClient.Watch {
     }
 
     private WatchCreateRequest createRequest() {
-        var create =
-                WatchCreateRequest.newBuilder()
-                        .setKey(Wire.bytes(options.key()))
-                        .setRangeEnd(Wire.bytes(options.end()))
-                        .setStartRevision(position.next())
-                        .setPrevKv(options.prevKv())
-                        .setProgressNotify(options.progressNotify())
-                        .setFragment(true);
-        if (options.noPut()) {
-            create.addFilters(FilterType.NOPUT);
-        }
-        if (options.noDelete()) {
-            create.addFilters(FilterType.NODELETE);
-        }
-        return create.build();
+        return WatchCreateRequest.newBuilder()
+                .setKey(Wire.bytes(options.key()))
+                .setRangeEnd(Wire.bytes(options.end()))
+                .setStartRevision(position.next())
+                .setProgressNotify(options.progressNotify())
+                .setFragment(true)
+                .build();
     }
 
     /** One stream; passes everything it receives to the session. */

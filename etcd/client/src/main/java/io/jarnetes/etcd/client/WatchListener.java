@@ -16,14 +16,8 @@ public interface WatchListener {
      *
      * @param deleted whether the key was deleted; {@code kv} then holds only the key and the
      *     revision of the delete
-     * @param previous the previous pair; null if it wasn't requested, didn't exist or is compacted
      */
-    record Event(boolean deleted, KeyValue kv, @Nullable KeyValue previous) {
-        /** Whether the key was created by this event. */
-        public boolean created() {
-            return !deleted && kv.createRevision() == kv.modRevision();
-        }
-    }
+    record Event(boolean deleted, KeyValue kv) {}
 
     /** The member has created the watch; called again after each reconnection. */
     default void onCreated(long revision) {}

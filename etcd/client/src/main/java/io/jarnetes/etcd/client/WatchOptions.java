@@ -7,39 +7,27 @@ import io.jarnetes.etcd.client.kv.RangeOptions;
  *
  * @param end as in {@link RangeOptions}
  * @param startRevision the first revision to watch; 0 for future changes only
- * @param prevKv whether events include the previous pair
  * @param progressNotify whether the member reports its revision after a long time without events
- * @param noPut whether to leave out puts
- * @param noDelete whether to leave out deletes
  * @param requireLeader whether a member that has lost its leader ends the stream, so that the watch
  *     continues on another member
  */
 public record WatchOptions(
-        byte[] key,
-        byte[] end,
-        long startRevision,
-        boolean prevKv,
-        boolean progressNotify,
-        boolean noPut,
-        boolean noDelete,
-        boolean requireLeader) {
+        byte[] key, byte[] end, long startRevision, boolean progressNotify, boolean requireLeader) {
 
     public static WatchOptions key(byte[] key) {
-        return new WatchOptions(key, new byte[0], 0, false, false, false, false, true);
+        return new WatchOptions(key, new byte[0], 0, false, true);
     }
 
     public static WatchOptions prefix(byte[] prefix) {
         RangeOptions range = RangeOptions.prefix(prefix);
-        return new WatchOptions(range.key(), range.end(), 0, false, false, false, false, true);
+        return new WatchOptions(range.key(), range.end(), 0, false, true);
     }
 
     public WatchOptions from(long revision) {
-        return new WatchOptions(
-                key, end, revision, prevKv, progressNotify, noPut, noDelete, requireLeader);
+        return new WatchOptions(key, end, revision, progressNotify, requireLeader);
     }
 
     public WatchOptions withProgressNotify() {
-        return new WatchOptions(
-                key, end, startRevision, prevKv, true, noPut, noDelete, requireLeader);
+        return new WatchOptions(key, end, startRevision, true, requireLeader);
     }
 }

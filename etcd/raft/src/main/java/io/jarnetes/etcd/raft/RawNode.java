@@ -303,7 +303,6 @@ public final class RawNode {
                 raft.softState(),
                 raft.log.applied(),
                 raft.log.lastIndex(),
-                raft.leader().transferee(),
                 confState(),
                 progress);
     }

@@ -83,17 +83,7 @@ final class Replication {
                             + " since it is not recently active");
             return false;
         }
-        Snapshot snapshot;
-        try {
-            snapshot = raft.log.snapshot();
-        } catch (StorageException.SnapshotTemporarilyUnavailable e) {
-            raft.trace.debug(
-                    raft.me()
-                            + " failed to send snapshot to "
-                            + Ids.hex(to)
-                            + " because snapshot is temporarily unavailable");
-            return false;
-        }
+        Snapshot snapshot = raft.log.snapshot();
         if (snapshot.isEmpty()) {
             throw new IllegalStateException(
                     "log begins at " + raft.log.firstIndex() + " but there is no snapshot");

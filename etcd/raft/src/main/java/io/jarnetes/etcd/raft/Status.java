@@ -10,7 +10,6 @@ import java.util.Map;
  *
  * @param applied the last index the application said it applied
  * @param lastIndex the last index of the log, on disk or not
- * @param leadTransferee the member that leadership is being transferred to, 0 for none
  * @param progress what the leader knows of each member, itself included; empty on others
  */
 public record Status(
@@ -19,7 +18,6 @@ public record Status(
         SoftState softState,
         long applied,
         long lastIndex,
-        long leadTransferee,
         ConfState confState,
         Map<Long, Peer> progress) {
 

@@ -64,7 +64,6 @@ public final class EtcdServer implements AutoCloseable {
     public static final String FATAL_ERROR = "the member stops because of a fatal error";
 
     private static final long HAND_OVER_MILLIS = 500;
-    private static final long WATCHDOG_MILLIS = 1_000;
 
     private final EtcdConfig config;
     private final EtcdRuntime runtime;
@@ -387,21 +386,15 @@ public final class EtcdServer implements AutoCloseable {
 
     /** Blocks until {@link #ready} completes or the thread is interrupted. */
     public void awaitReady(long timeoutMillis) throws TimeoutException {
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-        while (System.nanoTime() - deadline < 0) {
-            try {
-                ready.get(Math.min(WATCHDOG_MILLIS, timeoutMillis), TimeUnit.MILLISECONDS);
-                return;
-            } catch (TimeoutException e) {
-                // Not ready yet: check the deadline and wait again.
-            } catch (ExecutionException e) {
-                throw new BootException("the member did not become ready: " + Failures.text(e), e);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return;
-            }
+        try {
+            ready.get(timeoutMillis, TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            throw new TimeoutException(
+                    "member " + config.name() + " was not ready after " + timeoutMillis + " ms");
+        } catch (ExecutionException e) {
+            throw new BootException("the member did not become ready: " + Failures.text(e), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
-        throw new TimeoutException(
-                "member " + config.name() + " was not ready after " + timeoutMillis + " ms");
     }
 }

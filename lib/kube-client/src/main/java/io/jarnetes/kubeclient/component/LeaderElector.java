@@ -152,11 +152,6 @@ public final class LeaderElector {
                 "context deadline exceeded");
     }
 
-    /** The Lease as last seen. */
-    @Nullable KubeObject lease() {
-        return observed;
-    }
-
     /** Records an event on the Lease that says who leads now. */
     public void announce(EventRecorder events) {
         KubeObject lease = observed;

@@ -268,10 +268,6 @@ public final class Pod extends KubeObject {
         return Trees.all(at("status", "initContainerStatuses"), ContainerStatus::new);
     }
 
-    public List<ContainerStatus> ephemeralContainerStatuses() {
-        return Trees.all(at("status", "ephemeralContainerStatuses"), ContainerStatus::new);
-    }
-
     /**
      * Whether the pod stands for one that a kubelet runs from a file. An empty annotation counts.
      */

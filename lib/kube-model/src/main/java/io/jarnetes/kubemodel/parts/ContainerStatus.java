@@ -17,11 +17,6 @@ public record ContainerStatus(JsonNode tree) {
         return Trees.integer(tree, 0, "restartCount");
     }
 
-    /** The limits and requests that it runs with. */
-    public JsonNode resources() {
-        return tree.path("resources");
-    }
-
     public boolean running() {
         return Trees.present(tree, "state", "running");
     }

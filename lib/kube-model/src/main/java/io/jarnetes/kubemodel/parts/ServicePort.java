@@ -20,11 +20,6 @@ public record ServicePort(JsonNode tree) {
         return tree.path("targetPort");
     }
 
-    /** The port that every node opens for it; 0 for none. */
-    public int nodePort() {
-        return Trees.integer(tree, 0, "nodePort");
-    }
-
     public String protocol() {
         return Trees.text(tree, "protocol");
     }

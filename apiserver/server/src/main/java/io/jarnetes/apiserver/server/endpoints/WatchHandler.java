@@ -31,9 +31,6 @@ public final class WatchHandler {
     private static final Duration FOREVER = Duration.ofDays(3650);
     private static final Duration SLICE = Duration.ofSeconds(30);
 
-    /** {@code --min-request-timeout} if it isn't set. */
-    static final Duration MIN_TIMEOUT = Duration.ofMinutes(30);
-
     /**
      * A watch sends a last bookmark this long before its end; shorter watches send none, as
      * upstream's.

@@ -18,7 +18,6 @@ import javax.net.ssl.SSLPeerUnverifiedException;
  */
 record ConnectionInfo(
         InetSocketAddress remote,
-        boolean tls,
         List<X509Certificate> clientCertificates,
         ClientConnection client) {
 
@@ -26,7 +25,7 @@ record ConnectionInfo(
         SslHandler ssl = channel.pipeline().get(SslHandler.class);
         InetSocketAddress remote = (InetSocketAddress) channel.remoteAddress();
         if (ssl == null) {
-            return new ConnectionInfo(remote, false, List.of(), client);
+            return new ConnectionInfo(remote, List.of(), client);
         }
         List<X509Certificate> chain = new ArrayList<>();
         try {
@@ -38,6 +37,6 @@ record ConnectionInfo(
         } catch (SSLPeerUnverifiedException e) {
             // The client sent no certificate.
         }
-        return new ConnectionInfo(remote, true, List.copyOf(chain), client);
+        return new ConnectionInfo(remote, List.copyOf(chain), client);
     }
 }

@@ -7,9 +7,6 @@ import tools.jackson.databind.node.ObjectNode;
 @FunctionalInterface
 public interface FieldManager {
 
-    /** Keeps the managedFields that the object itself has. */
-    FieldManager NONE = (object, old, manager, subresource, now) -> {};
-
     /**
      * Records an Update in {@code object}'s managedFields.
      *

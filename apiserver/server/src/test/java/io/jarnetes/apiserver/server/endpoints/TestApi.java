@@ -36,6 +36,7 @@ import io.jarnetes.base.log.Log;
 import io.jarnetes.base.yaml.Nesting;
 import java.net.URLDecoder;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -107,7 +108,7 @@ final class TestApi implements AutoCloseable {
                         new ServerSideApply(new BuiltInKinds(schema, codec), codec),
                         admission,
                         new AlwaysAllow(),
-                        new WatchHandler(new Random(42), WatchHandler.MIN_TIMEOUT, Log.none()),
+                        new WatchHandler(new Random(42), Duration.ofMinutes(30), Log.none()),
                         connections(registry),
                         clock);
     }

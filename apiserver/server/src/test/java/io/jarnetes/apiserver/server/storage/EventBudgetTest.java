@@ -92,10 +92,7 @@ class EventBudgetTest {
         EarlyEvents early = new EarlyEvents();
         for (int i = 0; i < 10; i++) {
             kv.put("/a", MEBIBYTE, 0);
-            early.add(
-                    List.of(
-                            new EtcdKv.Event(
-                                    false, Objects.requireNonNull(kv.get("/a").kv()), null)));
+            early.add(List.of(new EtcdKv.Event(false, Objects.requireNonNull(kv.get("/a").kv()))));
         }
 
         early.trim(budget.shareBytes());

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** etcd in memory: every revision is kept until compaction; watches get events at once. */
 public final class FakeEtcdKv implements EtcdKv {
 
-    private record Write(long revision, String key, @Nullable Kv kv, @Nullable Kv previous) {}
+    private record Write(long revision, String key, @Nullable Kv kv) {}
 
     private record Watcher(String prefix, Listener listener) {}
 
@@ -168,7 +168,7 @@ public final class FakeEtcdKv implements EtcdKv {
                         previous == null ? revision : previous.createRevision(),
                         previous == null ? 1 : previous.version() + 1);
         now.put(key, kv);
-        note(new Write(revision, key, kv, previous));
+        note(new Write(revision, key, kv));
         return revision;
     }
 
@@ -177,7 +177,7 @@ public final class FakeEtcdKv implements EtcdKv {
         Kv previous = now.remove(key);
         if (previous != null) {
             revision++;
-            note(new Write(revision, key, null, previous));
+            note(new Write(revision, key, null));
         }
     }
 
@@ -192,7 +192,7 @@ public final class FakeEtcdKv implements EtcdKv {
 
     private static Event event(Write write) {
         Kv kv = write.kv == null ? new Kv(write.key, new byte[0], write.revision, 0, 0) : write.kv;
-        return new Event(write.kv == null, kv, write.previous);
+        return new Event(write.kv == null, kv);
     }
 
     @Override

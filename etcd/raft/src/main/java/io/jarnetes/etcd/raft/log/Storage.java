@@ -38,11 +38,7 @@ public interface Storage {
     /** The index of the first entry that {@link #entries} may give; the snapshot's plus one. */
     long firstIndex();
 
-    /**
-     * The latest snapshot.
-     *
-     * @throws StorageException.SnapshotTemporarilyUnavailable if it is being made; raft asks again
-     */
+    /** The latest snapshot. */
     Snapshot snapshot();
 
     /** The saved state. */

@@ -37,13 +37,4 @@ public abstract sealed class StorageException extends RuntimeException {
                             + lastIndex);
         }
     }
-
-    /** The snapshot is being made. */
-    public static final class SnapshotTemporarilyUnavailable extends StorageException {
-        private static final long serialVersionUID = 1;
-
-        public SnapshotTemporarilyUnavailable() {
-            super("snapshot is temporarily unavailable");
-        }
-    }
 }

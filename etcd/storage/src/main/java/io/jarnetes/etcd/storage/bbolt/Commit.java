@@ -38,15 +38,12 @@ final class Commit {
         return committed;
     }
 
-    CommitTimes run(Tx tx) {
+    void run(Tx tx) {
         writing = false;
-        long start = options.nanoClock().getAsLong();
         new Rebalance(tx).bucket(tx.root());
-        long rebalanced = options.nanoClock().getAsLong();
         new Spill(tx).bucket(tx.root());
         MemorySegment list = freelistPages(tx);
         Meta meta = tx.nextMeta(list.byteSize() == 0 ? Format.NO_FREELIST : pageId(list));
-        long spilled = options.nanoClock().getAsLong();
         writing = true;
         grow(tx);
         writer.write(tx.placed());
@@ -57,9 +54,6 @@ final class Commit {
         writeMeta(meta);
         sync();
         committed = meta;
-        long written = options.nanoClock().getAsLong();
-        return new CommitTimes(
-                rebalanced - start, spilled - rebalanced, written - spilled, tx.placed().size());
     }
 
     private void grow(Tx tx) {

@@ -181,12 +181,11 @@ public final class Db implements AutoCloseable {
         }
     }
 
-    CommitTimes commit(Tx tx) {
+    void commit(Tx tx) {
         try {
-            CommitTimes times = commit.run(tx);
+            commit.run(tx);
             readers.publish(commit.committed());
             freelist.commit();
-            return times;
         } catch (RuntimeException | Error e) {
             freelist.rollback();
             if (commit.writing()) {

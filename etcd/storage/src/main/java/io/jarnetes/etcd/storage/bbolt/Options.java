@@ -1,7 +1,6 @@
 package io.jarnetes.etcd.storage.bbolt;
 
 import java.time.Duration;
-import java.util.function.LongSupplier;
 
 /**
  * How a {@link Db} is opened. {@link #DEFAULTS} are etcd's.
@@ -14,7 +13,6 @@ import java.util.function.LongSupplier;
  * @param pageSizeBytes page size of a new file; a file that exists keeps its own
  * @param growthBytes by how much the file grows beyond what a commit needs
  * @param chunkBytes size of one memory mapping; a multiple of the page size
- * @param nanoClock clock for the times in {@link CommitTimes}
  */
 public record Options(
         boolean readOnly,
@@ -23,19 +21,10 @@ public record Options(
         boolean noSync,
         int pageSizeBytes,
         long growthBytes,
-        long chunkBytes,
-        LongSupplier nanoClock) {
+        long chunkBytes) {
     /** What etcd uses: 4 KiB pages, growth by 16 MiB, free pages not listed in the file. */
     public static final Options DEFAULTS =
-            new Options(
-                    false,
-                    Duration.ofSeconds(10),
-                    false,
-                    false,
-                    4096,
-                    16L << 20,
-                    64L << 20,
-                    System::nanoTime);
+            new Options(false, Duration.ofSeconds(10), false, false, 4096, 16L << 20, 64L << 20);
 
     private static final int LEAST_PAGE_BYTES = 512;
 
@@ -54,58 +43,29 @@ public record Options(
     /** These options, for reading only. */
     public Options withReadOnly(boolean value) {
         return new Options(
-                value,
-                lockTimeout,
-                freelistSync,
-                noSync,
-                pageSizeBytes,
-                growthBytes,
-                chunkBytes,
-                nanoClock);
+                value, lockTimeout, freelistSync, noSync, pageSizeBytes, growthBytes, chunkBytes);
     }
 
     /** These options, with free pages listed in the file or not. */
     public Options withFreelistSync(boolean value) {
         return new Options(
-                readOnly,
-                lockTimeout,
-                value,
-                noSync,
-                pageSizeBytes,
-                growthBytes,
-                chunkBytes,
-                nanoClock);
+                readOnly, lockTimeout, value, noSync, pageSizeBytes, growthBytes, chunkBytes);
     }
 
     /** These options, with or without syncs. */
     public Options withNoSync(boolean value) {
         return new Options(
-                readOnly,
-                lockTimeout,
-                freelistSync,
-                value,
-                pageSizeBytes,
-                growthBytes,
-                chunkBytes,
-                nanoClock);
+                readOnly, lockTimeout, freelistSync, value, pageSizeBytes, growthBytes, chunkBytes);
     }
 
     /** These options, with another time to wait for the lock. */
     public Options withLockTimeout(Duration value) {
         return new Options(
-                readOnly,
-                value,
-                freelistSync,
-                noSync,
-                pageSizeBytes,
-                growthBytes,
-                chunkBytes,
-                nanoClock);
+                readOnly, value, freelistSync, noSync, pageSizeBytes, growthBytes, chunkBytes);
     }
 
     /** These options, with other sizes: page, growth and mapped chunk, all in bytes. */
     public Options withSizes(int pageSize, long growth, long chunk) {
-        return new Options(
-                readOnly, lockTimeout, freelistSync, noSync, pageSize, growth, chunk, nanoClock);
+        return new Options(readOnly, lockTimeout, freelistSync, noSync, pageSize, growth, chunk);
     }
 }

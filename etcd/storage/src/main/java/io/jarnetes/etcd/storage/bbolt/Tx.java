@@ -72,10 +72,10 @@ public final class Tx implements AutoCloseable {
      * Makes the changes durable and visible, and closes the transaction. After a failure the Db
      * refuses all further writes.
      */
-    public CommitTimes commit() {
+    public void commit() {
         requireWritable();
         closed = true;
-        return db.commit(this);
+        db.commit(this);
     }
 
     /** Drops the changes and closes the transaction. */

@@ -12,7 +12,6 @@ import java.util.Set;
  * @param path without the query
  * @param verb {@code get list watch create update patch delete deletecollection} or, for other
  *     paths, the HTTP method in lower case
- * @param apiPrefix {@code api} or {@code apis}
  * @param parts the words after the version and the namespace, resource first
  * @param pathVerb the old {@code watch} or {@code proxy} right after the version
  * @param inNamespace whether {@code namespaces/NS/} comes before the resource. The path of a
@@ -24,7 +23,6 @@ public record RequestInfo(
         boolean isResourceRequest,
         String path,
         String verb,
-        String apiPrefix,
         String apiGroup,
         String apiVersion,
         String namespace,

@@ -43,17 +43,12 @@ public final class RequestInfoResolver {
         if (words.size() == at) {
             throw new IllegalArgumentException("unable to determine kind and namespace");
         }
-        Start start =
-                new Start(
-                        words.getFirst(),
-                        grouped ? words.get(1) : "",
-                        words.get(grouped ? 2 : 1),
-                        pathVerb);
+        Start start = new Start(grouped ? words.get(1) : "", words.get(grouped ? 2 : 1), pathVerb);
         return resource(method, path, start, words.subList(at, words.size()), new Query(query));
     }
 
     /** The words of a path that come before its namespace and resource. */
-    private record Start(String prefix, String group, String version, String verb) {}
+    private record Start(String group, String version, String verb) {}
 
     private static RequestInfo resource(
             String method, String path, Start start, List<String> rest, Query query) {
@@ -74,7 +69,6 @@ public final class RequestInfoResolver {
                 true,
                 path,
                 verb,
-                start.prefix(),
                 start.group(),
                 start.version(),
                 namespaces ? word(rest, 1) : "",
@@ -95,7 +89,7 @@ public final class RequestInfoResolver {
     private static RequestInfo other(String method, String path) {
         String verb = method.toLowerCase(Locale.ROOT);
         return new RequestInfo(
-                false, path, verb, "", "", "", "", "", "", "", List.of(), "", false, "", "");
+                false, path, verb, "", "", "", "", "", "", List.of(), "", false, "", "");
     }
 
     private static String verb(String method) {

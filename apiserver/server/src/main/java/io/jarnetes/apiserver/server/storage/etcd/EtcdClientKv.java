@@ -212,11 +212,7 @@ public final class EtcdClientKv implements EtcdKv {
         @Override
         public void onEvents(long revision, List<WatchListener.Event> events) {
             List<EtcdKv.Event> translated =
-                    events.stream()
-                            .map(e ->
-                                    new EtcdKv.Event(
-                                            e.deleted(), kv(e.kv()), kvOrNull(e.previous())))
-                            .toList();
+                    events.stream().map(e -> new EtcdKv.Event(e.deleted(), kv(e.kv()))).toList();
             // The header's revision can be ahead of the events that a slow watch has received.
             long seen = translated.getLast().kv().modRevision();
             listener.onBatch(new Batch(translated, seen));

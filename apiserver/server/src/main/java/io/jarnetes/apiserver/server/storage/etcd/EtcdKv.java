@@ -40,9 +40,8 @@ public interface EtcdKv {
      * A change in a watch.
      *
      * @param kv for a deletion it has no value, and the modRevision is that of the deletion
-     * @param previous null if the key didn't exist, or if its old state has been compacted
      */
-    record Event(boolean deleted, Kv kv, @Nullable Kv previous) {}
+    record Event(boolean deleted, Kv kv) {}
 
     /**
      * A message of a watch: events of one or several revisions, in order, or none (progress).
@@ -120,7 +119,7 @@ public interface EtcdKv {
     Outcome putIfVersion(String key, byte[] value, long expectedVersion);
 
     /**
-     * Watches all keys with a prefix, with previous values.
+     * Watches all keys with a prefix.
      *
      * @param start the first revision whose events are delivered
      */
