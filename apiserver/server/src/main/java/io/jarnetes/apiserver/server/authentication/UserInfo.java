@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The sender of a request: what upstream calls {@code user.Info}.
@@ -91,6 +93,21 @@ public record UserInfo(
                 Trees.text(tree, "uid"),
                 Trees.texts(tree, "groups"),
                 extra);
+    }
+
+    /** This user in the form of the API's {@code UserInfo}. */
+    public ObjectNode toTree() {
+        ObjectNode tree = Trees.object();
+        Trees.putUnlessEmpty(tree, "username", name);
+        Trees.putUnlessEmpty(tree, "uid", uid);
+        if (!groups.isEmpty()) {
+            groups.forEach(tree.putArray("groups")::add);
+        }
+        if (!extra.isEmpty()) {
+            ObjectNode more = tree.putObject("extra");
+            new TreeMap<>(extra).forEach((key, values) -> values.forEach(more.putArray(key)::add));
+        }
+        return tree;
     }
 
     /** The same user in one more group, unless it is in it already. */

@@ -12,7 +12,6 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -164,9 +163,9 @@ final class AuditTrail {
                         .put("stage", stage)
                         .put("requestURI", exchange.uri())
                         .put("verb", asked.verb());
-        event.set("user", tree(user));
+        event.set("user", user == null ? Trees.object() : user.toTree());
         if (impersonated != null) {
-            event.set("impersonatedUser", tree(impersonated));
+            event.set("impersonatedUser", impersonated.toTree());
             if (!constraint.isEmpty()) {
                 event.putObject("authenticationMetadata")
                         .put("impersonationConstraint", constraint);
@@ -239,23 +238,6 @@ final class AuditTrail {
 
     private static String first(String one, String other) {
         return one.isEmpty() ? other : one;
-    }
-
-    private static ObjectNode tree(@Nullable UserInfo user) {
-        ObjectNode tree = Trees.object();
-        if (user != null) {
-            Trees.putUnlessEmpty(tree, "username", user.name());
-            Trees.putUnlessEmpty(tree, "uid", user.uid());
-            if (!user.groups().isEmpty()) {
-                user.groups().forEach(tree.putArray("groups")::add);
-            }
-            if (!user.extra().isEmpty()) {
-                ObjectNode extra = tree.putObject("extra");
-                new TreeMap<>(user.extra())
-                        .forEach((key, values) -> values.forEach(extra.withArray(key)::add));
-            }
-        }
-        return tree;
     }
 
     private static String agent(String agent) {

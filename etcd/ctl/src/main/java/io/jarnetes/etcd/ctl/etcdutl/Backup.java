@@ -228,7 +228,7 @@ public final class Backup {
         }
     }
 
-    private static void clear(Backend backend, Bucket bucket) {
+    static void clear(Backend backend, Bucket bucket) {
         List<byte[]> keys = new ArrayList<>();
         try (View view = backend.view()) {
             view.scan(bucket, FIRST, null, (key, value) -> keys.add(key));

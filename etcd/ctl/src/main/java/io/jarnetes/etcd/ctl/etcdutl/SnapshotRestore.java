@@ -140,13 +140,8 @@ final class SnapshotRestore {
     /** Removes the members of the old cluster. */
     private void trim(Backend backend) {
         log.info("Trimming membership information from the backend...");
-        for (Bucket bucket : List.of(Bucket.MEMBERS, Bucket.MEMBERS_REMOVED)) {
-            List<byte[]> keys = new ArrayList<>();
-            try (View view = backend.view()) {
-                view.scan(bucket, FIRST, null, (key, value) -> keys.add(key));
-            }
-            keys.forEach(key -> backend.delete(bucket, key));
-        }
+        Backup.clear(backend, Bucket.MEMBERS);
+        Backup.clear(backend, Bucket.MEMBERS_REMOVED);
         backend.commit();
     }
 

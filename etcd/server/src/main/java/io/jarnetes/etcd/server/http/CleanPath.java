@@ -2,8 +2,6 @@ package io.jarnetes.etcd.server.http;
 
 import io.jarnetes.etcd.server.exchange.HttpRequestHead;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.Map;
 
 /** Redirects paths with double slashes or dots to their clean form, like Go's ServeMux. */
@@ -12,22 +10,6 @@ final class CleanPath {
     private static final int TEMPORARY_REDIRECT = 307;
 
     private CleanPath() {}
-
-    /** The path without empty parts and dots; a slash at the end is kept. */
-    static String of(String path) {
-        Deque<String> parts = new ArrayDeque<>();
-        String last = "";
-        for (String part : path.split("/", -1)) {
-            last = part;
-            if (part.equals("..")) {
-                parts.pollLast();
-            } else if (!part.isEmpty() && !part.equals(".")) {
-                parts.add(part);
-            }
-        }
-        String clean = "/" + String.join("/", parts);
-        return last.isEmpty() && !parts.isEmpty() ? clean + "/" : clean;
-    }
 
     /**
      * @param temporary true for 3.6. Upstream's 3.5 was built with a Go version that redirects

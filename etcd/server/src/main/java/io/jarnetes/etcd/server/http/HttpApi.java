@@ -6,6 +6,7 @@ import io.jarnetes.etcd.server.exchange.Exchange;
 import io.jarnetes.etcd.server.exchange.HttpRequestHead;
 import io.jarnetes.etcd.server.gateway.Gateway;
 import io.jarnetes.etcd.server.member.EtcdMember;
+import io.jarnetes.text.GoPath;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -100,7 +101,7 @@ public final class HttpApi implements HttpSite {
         String path = request.path();
         return gateway != null
                 && (path.startsWith(GATEWAY) || path.startsWith("/v3beta/"))
-                && CleanPath.of(path).equals(path);
+                && GoPath.cleanKeepingSlash(path).equals(path);
     }
 
     @Override
@@ -114,7 +115,7 @@ public final class HttpApi implements HttpSite {
         if (api != null && isCall(request)) {
             return api.open(request);
         }
-        return v2 != null && CleanPath.of(request.path()).equals(request.path())
+        return v2 != null && GoPath.cleanKeepingSlash(request.path()).equals(request.path())
                 ? v2.open(request)
                 : null;
     }
@@ -122,7 +123,7 @@ public final class HttpApi implements HttpSite {
     @Override
     public CompletableFuture<HttpAnswer> handle(HttpRequestHead request) {
         String path = request.path();
-        String clean = CleanPath.of(path);
+        String clean = GoPath.cleanKeepingSlash(path);
         if (gateway != null && (clean + "/").equals(GATEWAY)) {
             clean = GATEWAY;
         }

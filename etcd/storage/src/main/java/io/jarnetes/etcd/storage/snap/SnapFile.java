@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
 /** The bytes of a {@code .snap} file. */
-final class SnapFile {
+public final class SnapFile {
     static final String ADVICE =
             "an older snapshot and the log may be enough; if not, let the member rejoin its cluster"
                     + " or restore it from a snapshot";
@@ -28,23 +28,7 @@ final class SnapFile {
     private SnapFile() {}
 
     static byte[] encode(Snapshot snapshot) {
-        ConfState conf = snapshot.metadata().confState();
-        ByteString data =
-                io.jarnetes.etcd.proto.raftpb.Snapshot.newBuilder()
-                        .setData(UnsafeByteOperations.unsafeWrap(snapshot.data()))
-                        .setMetadata(
-                                SnapshotMetadata.newBuilder()
-                                        .setConfState(
-                                                io.jarnetes.etcd.proto.raftpb.ConfState.newBuilder()
-                                                        .addAllVoters(conf.voters())
-                                                        .addAllLearners(conf.learners())
-                                                        .addAllVotersOutgoing(conf.votersOutgoing())
-                                                        .addAllLearnersNext(conf.learnersNext())
-                                                        .setAutoLeave(conf.autoLeave()))
-                                        .setIndex(snapshot.metadata().index())
-                                        .setTerm(snapshot.metadata().term()))
-                        .build()
-                        .toByteString();
+        ByteString data = toProto(snapshot).toByteString();
         return io.jarnetes.etcd.proto.snappb.Snapshot.newBuilder()
                 .setCrc(checksum(data))
                 .setData(data)
@@ -103,19 +87,7 @@ final class SnapFile {
             }
             requireSum(path, envelope.getCrc(), checksum(envelope.getData()));
             var message = io.jarnetes.etcd.proto.raftpb.Snapshot.parseFrom(envelope.getData());
-            var metadata = message.getMetadata();
-            var conf = metadata.getConfState();
-            return new Snapshot(
-                    message.getData().toByteArray(),
-                    new io.jarnetes.etcd.raft.message.SnapshotMetadata(
-                            new ConfState(
-                                    conf.getVotersList(),
-                                    conf.getLearnersList(),
-                                    conf.getVotersOutgoingList(),
-                                    conf.getLearnersNextList(),
-                                    conf.getAutoLeave()),
-                            metadata.getIndex(),
-                            metadata.getTerm()));
+            return fromProto(message);
         } catch (InvalidProtocolBufferException e) {
             throw corrupt(path, "not a snapshot message: " + e.getMessage());
         }
@@ -129,5 +101,40 @@ final class SnapFile {
 
     private static CorruptFileException corrupt(Path path, String found) {
         return new CorruptFileException(path, 0, found, ADVICE);
+    }
+
+    /** The message in a file, which peers also send. The data is shared, not copied. */
+    public static io.jarnetes.etcd.proto.raftpb.Snapshot toProto(Snapshot snapshot) {
+        ConfState conf = snapshot.metadata().confState();
+        return io.jarnetes.etcd.proto.raftpb.Snapshot.newBuilder()
+                .setData(UnsafeByteOperations.unsafeWrap(snapshot.data()))
+                .setMetadata(
+                        SnapshotMetadata.newBuilder()
+                                .setConfState(
+                                        io.jarnetes.etcd.proto.raftpb.ConfState.newBuilder()
+                                                .addAllVoters(conf.voters())
+                                                .addAllLearners(conf.learners())
+                                                .addAllVotersOutgoing(conf.votersOutgoing())
+                                                .addAllLearnersNext(conf.learnersNext())
+                                                .setAutoLeave(conf.autoLeave()))
+                                .setIndex(snapshot.metadata().index())
+                                .setTerm(snapshot.metadata().term()))
+                .build();
+    }
+
+    public static Snapshot fromProto(io.jarnetes.etcd.proto.raftpb.Snapshot message) {
+        var metadata = message.getMetadata();
+        var conf = metadata.getConfState();
+        return new Snapshot(
+                message.getData().toByteArray(),
+                new io.jarnetes.etcd.raft.message.SnapshotMetadata(
+                        new ConfState(
+                                conf.getVotersList(),
+                                conf.getLearnersList(),
+                                conf.getVotersOutgoingList(),
+                                conf.getLearnersNextList(),
+                                conf.getAutoLeave()),
+                        metadata.getIndex(),
+                        metadata.getTerm()));
     }
 }

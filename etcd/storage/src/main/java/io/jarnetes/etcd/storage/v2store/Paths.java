@@ -1,27 +1,10 @@
 package io.jarnetes.etcd.storage.v2store;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
+import io.jarnetes.text.GoPath;
 
 /** Paths of the store, cleaned as Go's path.Clean does. */
 final class Paths {
     private Paths() {}
-
-    /**
-     * Cleans a path: the result begins with a slash, has no empty parts and no dots, and ends with
-     * a slash only if it is the root.
-     */
-    static String clean(String path) {
-        Deque<String> parts = new ArrayDeque<>();
-        for (String part : path.split("/", -1)) {
-            if (part.equals("..")) {
-                parts.pollLast();
-            } else if (!part.isEmpty() && !part.equals(".")) {
-                parts.add(part);
-            }
-        }
-        return "/" + String.join("/", parts);
-    }
 
     static String child(String directory, String name) {
         return directory.equals("/") ? "/" + name : directory + "/" + name;
@@ -35,6 +18,6 @@ final class Paths {
     static boolean isHidden(String watched, String key) {
         // A watcher of something below the key must learn that the directory was removed.
         return watched.length() <= key.length()
-                && clean(key.substring(watched.length())).contains("/_");
+                && GoPath.clean(key.substring(watched.length())).contains("/_");
     }
 }

@@ -1,6 +1,7 @@
 package io.jarnetes.etcd.storage.v2store;
 
 import io.jarnetes.etcd.storage.v2store.V2Stats.Operation;
+import io.jarnetes.text.GoPath;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -210,7 +211,7 @@ public final class V2Store {
      */
     public synchronized V2Watcher watch(
             String path, boolean recursive, boolean stream, long since) {
-        String clean = Paths.clean(path);
+        String clean = GoPath.clean(path);
         long from = since == 0 ? index + 1 : since;
         V2Event past = history.scan(clean, recursive, from, index);
         V2Watcher watcher = new V2Watcher(hub, clean, recursive, stream, from, index);
@@ -284,7 +285,7 @@ public final class V2Store {
 
     private V2Event put(
             String action, String path, boolean directory, String value, boolean replace, Ttl ttl) {
-        String clean = Paths.clean(path);
+        String clean = GoPath.clean(path);
         requireWritable(clean);
         Instant wanted = ttl.expires();
         Instant expires = wanted == null || wanted.isBefore(LEAST_EXPIRATION) ? null : wanted;
@@ -335,7 +336,7 @@ public final class V2Store {
 
     private Node find(String path) {
         Node node = root;
-        for (String name : names(Paths.clean(path))) {
+        for (String name : names(GoPath.clean(path))) {
             if (!node.directory) {
                 throw refused(V2Error.NOT_A_DIRECTORY, node.path);
             }
@@ -367,7 +368,7 @@ public final class V2Store {
     }
 
     private Node changeable(String path) {
-        requireWritable(Paths.clean(path));
+        requireWritable(GoPath.clean(path));
         return find(path);
     }
 

@@ -2,10 +2,8 @@ package io.jarnetes.apiserver.server.admission.matching;
 
 import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
-import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.kubemodel.Trees;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -39,7 +37,7 @@ public record VersionedRequest(
         Trees.putUnlessEmpty(request, "name", attributes.name());
         Trees.putUnlessEmpty(request, "namespace", attributes.namespace());
         request.put("operation", attributes.operation().name());
-        request.set("userInfo", user(attributes.user()));
+        request.set("userInfo", attributes.user().toTree());
         request.put("dryRun", attributes.dryRun());
         ObjectNode options = attributes.options();
         request.set("options", options == null ? null : options.deepCopy());
@@ -58,20 +56,5 @@ public record VersionedRequest(
                 .put("group", resource.group())
                 .put("version", resource.version())
                 .put("resource", resource.plural());
-    }
-
-    private static ObjectNode user(UserInfo user) {
-        ObjectNode tree = Trees.object();
-        Trees.putUnlessEmpty(tree, "username", user.name());
-        Trees.putUnlessEmpty(tree, "uid", user.uid());
-        if (!user.groups().isEmpty()) {
-            ArrayNode groups = tree.putArray("groups");
-            user.groups().forEach(groups::add);
-        }
-        if (!user.extra().isEmpty()) {
-            ObjectNode extra = tree.putObject("extra");
-            user.extra().forEach((key, values) -> values.forEach(extra.putArray(key)::add));
-        }
-        return tree;
     }
 }

@@ -2,7 +2,6 @@ package io.jarnetes.apiserver.server.authentication.jwt;
 
 import io.jarnetes.apiserver.server.authentication.AuthenticationException;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
-import io.jarnetes.apiserver.server.authentication.tokens.ReviewStores;
 import io.jarnetes.apiserver.server.cel.ExpressionException;
 import io.jarnetes.apiserver.server.cel.values.JsonValues;
 import io.jarnetes.apiserver.server.cel.values.Null;
@@ -216,7 +215,7 @@ final class ClaimMapper {
         if (settings.userRules().isEmpty()) {
             return;
         }
-        ObjectNode tree = ReviewStores.userInfo(user);
+        ObjectNode tree = user.toTree();
         for (String field : List.of("username", "uid")) {
             tree.put(field, Trees.text(tree, field));
         }

@@ -5,7 +5,6 @@ import io.jarnetes.apiserver.server.authentication.Authentication;
 import io.jarnetes.apiserver.server.authentication.AuthenticationException;
 import io.jarnetes.apiserver.server.authentication.AuthenticationRequest;
 import io.jarnetes.apiserver.server.authentication.TokenAuthenticator;
-import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
 import io.jarnetes.apiserver.server.registry.Registry;
@@ -16,9 +15,7 @@ import java.time.Clock;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -47,25 +44,6 @@ public final class ReviewStores {
         registry.register(review, "", noted.apply(new TokenReviews(review, tokens, audiences)));
     }
 
-    /** A user in the form of the API's {@code UserInfo}. */
-    public static ObjectNode userInfo(UserInfo user) {
-        ObjectNode tree = Trees.object();
-        Trees.putUnlessEmpty(tree, "username", user.name());
-        Trees.putUnlessEmpty(tree, "uid", user.uid());
-        if (!user.groups().isEmpty()) {
-            user.groups().forEach(tree.putArray("groups")::add);
-        }
-        if (!user.extra().isEmpty()) {
-            ObjectNode extra = tree.putObject("extra");
-            new TreeMap<>(user.extra())
-                    .forEach((key, values) -> {
-                        ArrayNode array = extra.putArray(key);
-                        values.forEach(array::add);
-                    });
-        }
-        return tree;
-    }
-
     private record SelfSubjectReviews(GroupResource resource, Clock clock) implements Store {
 
         @Override
@@ -77,7 +55,7 @@ public final class ReviewStores {
                     .put(
                             "creationTimestamp",
                             clock.instant().truncatedTo(ChronoUnit.SECONDS).toString());
-            review.putObject("status").set("userInfo", userInfo(context.user()));
+            review.putObject("status").set("userInfo", context.user().toTree());
             return review;
         }
     }
@@ -104,7 +82,7 @@ public final class ReviewStores {
                                 asked.isEmpty() ? own : asked);
                 if (found.isPresent()) {
                     status.put("authenticated", true);
-                    status.set("user", userInfo(found.get().user().authenticated()));
+                    status.set("user", found.get().user().authenticated().toTree());
                     if (!found.get().audiences().isEmpty()) {
                         found.get().audiences().forEach(status.putArray("audiences")::add);
                     }

@@ -6,9 +6,8 @@ import io.jarnetes.apiserver.server.endpoints.request.Query;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.Urls;
+import io.jarnetes.text.GoPath;
 import io.jarnetes.text.GoQuote;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
@@ -76,16 +75,7 @@ public final class ConnectOptions {
         if (parts.size() == OWN_PARTS) {
             return "";
         }
-        Deque<String> kept = new ArrayDeque<>();
-        for (String part : parts.subList(OWN_PARTS, parts.size())) {
-            if (part.equals("..")) {
-                kept.pollLast();
-            } else if (!part.isEmpty() && !part.equals(".")) {
-                kept.add(part);
-            }
-        }
-        return "/"
-                + String.join("/", kept)
-                + (request.path().endsWith("/") && !kept.isEmpty() ? "/" : "");
+        String rest = String.join("/", parts.subList(OWN_PARTS, parts.size()));
+        return GoPath.cleanKeepingSlash(request.path().endsWith("/") ? rest + "/" : rest);
     }
 }

@@ -1,6 +1,5 @@
 package io.jarnetes.apiserver.server.registry.kinds;
 
-import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
@@ -16,7 +15,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -56,21 +54,7 @@ final class CertificateStrategy implements Strategy {
     public void prepareForCreate(RequestContext context, ObjectNode request) {
         ObjectNode spec = Trees.child(request, "spec");
         spec.remove(List.of("username", "uid", "groups", "extra"));
-        UserInfo user = context.user();
-        spec.put("username", user.name());
-        Trees.putUnlessEmpty(spec, "uid", user.uid());
-        if (!user.groups().isEmpty()) {
-            ArrayNode groups = spec.putArray("groups");
-            user.groups().forEach(groups::add);
-        }
-        if (!user.extra().isEmpty()) {
-            ObjectNode extra = spec.putObject("extra");
-            user.extra()
-                    .forEach((key, values) -> {
-                        ArrayNode array = extra.putArray(key);
-                        values.forEach(array::add);
-                    });
-        }
+        spec.setAll(context.user().toTree());
     }
 
     @Override

@@ -2,13 +2,12 @@ package io.jarnetes.etcd.server.peer.protocol;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import io.jarnetes.etcd.proto.raftpb.ConfState;
 import io.jarnetes.etcd.proto.raftpb.Entry;
 import io.jarnetes.etcd.proto.raftpb.Message;
 import io.jarnetes.etcd.proto.raftpb.MessageType;
 import io.jarnetes.etcd.proto.raftpb.Snapshot;
-import io.jarnetes.etcd.proto.raftpb.SnapshotMetadata;
 import io.jarnetes.etcd.raft.message.EntryType;
+import io.jarnetes.etcd.storage.snap.SnapFile;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -37,7 +36,7 @@ public final class MessageCodec {
             b.addEntries(toProto(e));
         }
         if (!m.snapshot().isEmpty()) {
-            b.setSnapshot(toProto(m.snapshot()));
+            b.setSnapshot(SnapFile.toProto(m.snapshot()));
         }
         if (m.context().length > 0) {
             b.setContext(UnsafeByteOperations.unsafeWrap(m.context()));
@@ -72,25 +71,6 @@ public final class MessageCodec {
             case CONF_CHANGE -> io.jarnetes.etcd.proto.raftpb.EntryType.EntryConfChange;
             case CONF_CHANGE_V2 -> io.jarnetes.etcd.proto.raftpb.EntryType.EntryConfChangeV2;
         };
-    }
-
-    /** The protobuf form. */
-    public static Snapshot toProto(io.jarnetes.etcd.raft.message.Snapshot s) {
-        io.jarnetes.etcd.raft.message.ConfState conf = s.metadata().confState();
-        return Snapshot.newBuilder()
-                .setData(UnsafeByteOperations.unsafeWrap(s.data()))
-                .setMetadata(
-                        SnapshotMetadata.newBuilder()
-                                .setConfState(
-                                        ConfState.newBuilder()
-                                                .addAllVoters(conf.voters())
-                                                .addAllLearners(conf.learners())
-                                                .addAllVotersOutgoing(conf.votersOutgoing())
-                                                .addAllLearnersNext(conf.learnersNext())
-                                                .setAutoLeave(conf.autoLeave()))
-                                .setIndex(s.metadata().index())
-                                .setTerm(s.metadata().term()))
-                .build();
     }
 
     /**
@@ -135,22 +115,9 @@ public final class MessageCodec {
 
     /** The record of a protobuf snapshot; an empty one is {@code Snapshot.EMPTY}. */
     public static io.jarnetes.etcd.raft.message.Snapshot fromProto(Snapshot s) {
-        SnapshotMetadata at = s.getMetadata();
-        if (at.getIndex() == 0) {
-            return io.jarnetes.etcd.raft.message.Snapshot.EMPTY;
-        }
-        ConfState conf = at.getConfState();
-        return new io.jarnetes.etcd.raft.message.Snapshot(
-                bytes(s.getData()),
-                new io.jarnetes.etcd.raft.message.SnapshotMetadata(
-                        new io.jarnetes.etcd.raft.message.ConfState(
-                                conf.getVotersList(),
-                                conf.getLearnersList(),
-                                conf.getVotersOutgoingList(),
-                                conf.getLearnersNextList(),
-                                conf.getAutoLeave()),
-                        at.getIndex(),
-                        at.getTerm()));
+        return s.getMetadata().getIndex() == 0
+                ? io.jarnetes.etcd.raft.message.Snapshot.EMPTY
+                : SnapFile.fromProto(s);
     }
 
     private static byte[] bytes(ByteString s) {
