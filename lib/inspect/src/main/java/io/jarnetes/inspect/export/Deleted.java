@@ -14,8 +14,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Offers the objects that were deleted after a revision, and names those deleted before it. */
-record Deleted(Registry registry, Lookup lookup, Chosen chosen, Notes notes) {
+record Deleted(Lookup lookup, Chosen chosen, Notes notes) {
     void offerSince(Predicate<Item> scope, long since) {
+        Registry registry = lookup.registry();
         Set<String> written = new TreeSet<>();
         Map<String, Long> firstDeletions = new HashMap<>();
         registry.store()
@@ -122,7 +123,7 @@ record Deleted(Registry registry, Lookup lookup, Chosen chosen, Notes notes) {
                             .formatted(revisionToRecommend(gone.getFirst()));
             gone.forEach(item -> notes.name(heading, item));
         }
-        if (registry.deletions().isDenied()) {
+        if (lookup.registry().deletions().isDenied()) {
             notes.add(
                     "objects that were deleted earlier aren't counted, because this user may not watch all keys");
         }
@@ -131,7 +132,7 @@ record Deleted(Registry registry, Lookup lookup, Chosen chosen, Notes notes) {
     /** Whether the next write is a deletion whose real revision is lost. */
     boolean isInferred(Item item) {
         Pair deletion = new Pair(item.key(), null, 0, item.revision() + 1, 0, 0);
-        return registry.deletions().last(item.key()) == deletion.revision()
+        return lookup.registry().deletions().last(item.key()) == deletion.revision()
                 && lookup.provenance(deletion).origin() == Provenance.Origin.INFERRED;
     }
 

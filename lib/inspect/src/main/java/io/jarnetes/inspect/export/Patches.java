@@ -14,9 +14,13 @@ final class Patches {
     private Patches() {}
 
     static ObjectNode empty(ObjectNode object) {
-        ObjectNode patch = object.deepCopy().retain("apiVersion", "kind", "metadata");
-        patch.withObjectProperty("metadata").retain("name", "namespace");
-        return patch;
+        ObjectNode patch = only(object, "apiVersion", "kind", "metadata");
+        return patch.set(
+                "metadata", only(patch.withObjectProperty("metadata"), "name", "namespace"));
+    }
+
+    private static ObjectNode only(ObjectNode object, String... fields) {
+        return object.objectNode().setAll(object).retain(fields);
     }
 
     /** A create gives all fields to its writer, whatever managedFields it has. */

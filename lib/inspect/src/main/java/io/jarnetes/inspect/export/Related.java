@@ -57,7 +57,7 @@ final class Related {
             if (collected && !lookup.exists(item.key())) {
                 chosen.offer(item);
             } else if (collected && !chosen.isGenerated(item)) {
-                new Deleted(lookup.registry(), lookup, chosen, notes).nameRecreated(item);
+                new Deleted(lookup, chosen, notes).nameRecreated(item);
             }
         }
     }
@@ -71,7 +71,8 @@ final class Related {
     /** A backup from before the accident can't tell whether these went with their owner. */
     private void nameClaims() {
         for (String namespace : namespaces) {
-            for (Item claim : lookup.existing(Item.CLAIMS, namespace)) {
+            List<Item> claims = lookup.existing(Item.CLAIMS, namespace);
+            for (Item claim : claims) {
                 if (!chosen.hasSeen(claim)
                         && owners(claim).findAny().isPresent()
                         && !chosen.isGenerated(claim)) {
@@ -79,6 +80,10 @@ final class Related {
                             "if these PVCs went with their owner, export and apply them first",
                             claim);
                 }
+            }
+            // The empty name comes first, and lists all namespaces if the user may read them.
+            if (namespace.isEmpty() && !claims.isEmpty()) {
+                return;
             }
         }
     }

@@ -26,7 +26,7 @@ final class Selection {
         this.request = request;
         this.chosen = chosen;
         this.notes = notes;
-        deleted = new Deleted(registry, lookup, chosen, notes);
+        deleted = new Deleted(lookup, chosen, notes);
     }
 
     /**

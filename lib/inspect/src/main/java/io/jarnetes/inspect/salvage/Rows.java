@@ -206,10 +206,16 @@ final class Rows {
         if (is(row, Mark.DELETION)) {
             return new Pair(key, null, 0, revision(row), 0, 0);
         }
-        // Version 0 would mean a deletion, and 1 a creation.
-        long version = version(row) == 0 ? 2 : version(row);
-        byte[] value = withValue ? Slices.bytes(value(row)) : null;
-        return new Pair(key, value, created(row), revision(row), version, lease(row));
+        StoredKeyValue page = row < pagesEnd ? stored(row) : null;
+        long version = page == null ? versions.get(row) : page.version();
+        return new Pair(
+                key,
+                withValue ? Slices.bytes(page == null ? values.get(row) : page.value()) : null,
+                page == null ? created.get(row) : page.createRevision(),
+                revision(row),
+                // For an unknown version, 0 would mean a deletion, and 1 a creation.
+                version == 0 ? 2 : version,
+                page == null ? leases.get(row) : page.lease());
     }
 
     Provenance provenance(int row) {

@@ -3,6 +3,7 @@ package io.jarnetes.inspect.salvage;
 import io.jarnetes.etcd.storage.disk.DiskException;
 import io.jarnetes.etcd.storage.wal.LoggedRequest.Alarm;
 import io.jarnetes.inspect.InspectException;
+import io.jarnetes.inspect.salvage.Provenance.Doubt;
 import io.jarnetes.inspect.salvage.Provenance.Origin;
 import io.jarnetes.inspect.salvage.Rows.Mark;
 import java.nio.file.Files;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** The stages of a salvage: read the files, replay the WALs, merge, and report. */
 final class Salvage {
     /**
-     * @param leases their times to live by their ids
+     * @param leases the TTL of each lease, by lease ID
      */
     record Findings(
             Rows rows,
@@ -122,7 +123,6 @@ final class Salvage {
         noteGaps(log);
         progress.begin("Putting the history together");
         Timeline timeline = new Timeline(rows, db, lost, lostOrCompacted, progress);
-        noteDoubts(timeline);
         List<String> names =
                 alarms.stream()
                         .map(alarm -> alarm.corrupt() ? "CORRUPT" : "NOSPACE")
@@ -170,25 +170,30 @@ final class Salvage {
         }
     }
 
-    private void noteDoubts(Timeline timeline) {
+    private void noteDoubts(Timeline timeline, Map<Doubt, Long> doubts) {
         if (timeline.corrected > 0) {
             notes.add(
                     "The database is damaged: it differs from the WAL in %d of its values. The WAL's are shown, but older values may be changed too."
                             .formatted(timeline.corrected));
         }
-        for (Provenance.Doubt doubt : Provenance.Doubt.values()) {
-            long count = timeline.values().filter(row -> rows.doubt(row) == doubt).count();
-            if (count > 0) {
+        doubts.forEach((doubt, count) ->
                 notes.add(
                         "Values marked \"uncertain, because %s\": %d."
-                                .formatted(doubt.text(), count));
-            }
-        }
+                                .formatted(doubt.text(), count)));
     }
 
     private Report report(Timeline timeline, Database db, long entries) {
         Map<Origin, Long> values = new EnumMap<>(Origin.class);
-        timeline.values().forEach(row -> values.merge(rows.origin(row), 1L, Long::sum));
+        Map<Doubt, Long> doubts = new EnumMap<>(Doubt.class);
+        timeline.values()
+                .forEach(row -> {
+                    values.merge(rows.origin(row), 1L, Long::sum);
+                    Doubt doubt = rows.doubt(row);
+                    if (doubt != null) {
+                        doubts.merge(doubt, 1L, Long::sum);
+                    }
+                });
+        noteDoubts(timeline, doubts);
         if (values.isEmpty() && !db.whole()) {
             throw new InspectException(
                     "nothing can be salvaged: "
@@ -198,7 +203,7 @@ final class Salvage {
         }
         return new Report(
                 Collections.unmodifiableMap(values),
-                timeline.values().filter(row -> rows.doubt(row) != null).count(),
+                doubts.values().stream().mapToLong(Long::longValue).sum(),
                 databases.stream().mapToLong(each -> each.pages).sum(),
                 databases.stream().mapToLong(each -> each.unreadablePages).sum(),
                 entries,

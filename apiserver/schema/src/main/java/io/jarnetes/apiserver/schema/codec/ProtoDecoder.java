@@ -17,10 +17,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -30,12 +28,11 @@ import tools.jackson.databind.node.ObjectNode;
 /** Protobuf to raw trees; {@link Converter} makes them canonical. Unknown numbers are skipped. */
 final class ProtoDecoder {
     static final byte[] MAGIC = {'k', '8', 's', 0};
-    private static final int MAX_SKIPPED = 10;
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     private final Schema schema;
     private final Numbers numbers;
-    private final Set<String> skipped = new LinkedHashSet<>();
+    private boolean skipped;
     private int depth;
 
     /** Finds the field with a protobuf number. */
@@ -57,8 +54,8 @@ final class ProtoDecoder {
         this.numbers = numbers;
     }
 
-    /** The first few unknown fields that had a value. */
-    Set<String> skipped() {
+    /** Whether an unknown field had a value. */
+    boolean skipped() {
         return skipped;
     }
 
@@ -135,10 +132,7 @@ final class ProtoDecoder {
             } else if (inline != null) {
                 struct(schema.require(inline), in.readBytes(), object);
             } else {
-                boolean empty = skipEmpty(in, tag);
-                if (!empty && skipped.size() < MAX_SKIPPED) {
-                    skipped.add("field " + number + " of " + type.goName());
-                }
+                skipped |= !skipEmpty(in, tag);
             }
         }
         depth--;

@@ -112,7 +112,7 @@ public final class StoredDecoder {
             GroupVersionKind kind)
             throws DecodeException {
         ObjectNode tree = decoder.struct(type, envelope.raw()).put("kind", kind.kind());
-        return typed(tree, stored, kind, !decoder.skipped().isEmpty());
+        return typed(tree, stored, kind, decoder.skipped());
     }
 
     private Stored typed(
