@@ -117,7 +117,8 @@ public final class Registry {
     }
 
     /**
-     * Accepts the keys of a type, or below a prefix, in a namespace. A namespace includes itself.
+     * Accepts the keys of a type, or below a prefix, in a namespace. A filter for a namespace also
+     * matches the Namespace object.
      *
      * @param word empty for all types
      * @param namespace empty for all

@@ -15,7 +15,7 @@ final class Database {
     /** The revisions that a restore with {@code --bump-revision} has skipped. */
     final Ranges skipped = new Ranges();
 
-    /** The leases with their times to live. */
+    /** The TTL of each lease, by lease ID. */
     final Map<Long, Long> leases = new HashMap<>();
 
     final Set<Alarm> alarms = new HashSet<>();

@@ -177,7 +177,7 @@ final class DatabaseScan {
         }
     }
 
-    /** An overwritten name must not look like a setting that was never made. */
+    /** Refuses a garbled name, because its setting would otherwise seem to be unset. */
     private static String name(Item item) {
         String name = Slices.text(item.key());
         if (!name.chars().allMatch(c -> c > ' ' && c <= '~')) {
@@ -241,7 +241,10 @@ final class DatabaseScan {
         return keys.whole();
     }
 
-    /** One revision can fill many pages, so those on both sides of a loss may be incomplete. */
+    /**
+     * Ends a range of lost revisions. It includes the revisions just before and after the lost
+     * pages, because one revision can span several pages.
+     */
     private void endLoss(long revision) {
         if (lostSince >= 0) {
             db.lost.add(lostSince, revision);

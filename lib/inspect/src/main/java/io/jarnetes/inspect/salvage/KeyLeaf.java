@@ -33,7 +33,7 @@ record KeyLeaf(List<KeyLeaf.Write> writes, boolean whole) {
         boolean nextBroken = false;
         boolean ordered = true;
         for (Item item : leaf.items().reversed()) {
-            // What has destroyed the next element may have begun in this one.
+            // If the next element is damaged, the damage may have begun in this one.
             long end = item.value().address() + item.value().byteSize();
             Write write = write(item, item.suspect() || (nextBroken && end % SECTOR_BYTES != 0));
             nextBroken = write == null;

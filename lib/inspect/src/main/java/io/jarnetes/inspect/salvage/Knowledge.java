@@ -128,7 +128,7 @@ final class Knowledge {
         learnWrote(log.step(row), Truth.YES);
     }
 
-    /** An entry raises the revision by one if it writes. That ties a step to the one before. */
+    /** Narrows the bounds of this step and the one before: a write adds 1 to the revision. */
     void link(int step) {
         long min = wrote(step) == Truth.YES ? 1 : 0;
         long max = wrote(step) == Truth.NO ? 0 : log.width(step);

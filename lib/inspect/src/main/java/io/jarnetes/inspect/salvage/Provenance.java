@@ -22,7 +22,7 @@ public record Provenance(
     /** A write in a healthy store. */
     public static final Provenance STORED = new Provenance(Origin.TREE, null, true, false, false);
 
-    /** A write that was found in several places has the first of them. */
+    /** Where a write was found. If it is in several places, the one listed first counts. */
     public enum Origin {
         TREE("database"),
         /** The tree is damaged, so the page may be in use or free. */

@@ -45,10 +45,10 @@ final class Replay {
      */
     private record Effect(Op op, int row, int branch, Truth chosen) {}
 
-    /** The leases that may exist, with their times to live. */
+    /** The TTL of each lease that may exist, by lease ID. */
     final Map<Long, Long> leases = new HashMap<>();
 
-    /** The leases that may have been revoked, with the last step that tried it. */
+    /** The last step that may have revoked each lease, by lease ID. */
     final Map<Long, Integer> revoked = new HashMap<>();
 
     /** The puts with {@code ignore_value} whose key's earlier value isn't known. */

@@ -11,8 +11,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The writes that were found, and their keys. Both are numbers, and their properties are columns,
- * because there may be ten million of them.
+ * The writes that were found, and their keys. Rows and keys are ints, and each property is an
+ * array, because there may be ten million of them.
  */
 final class Rows {
     /** Stands for no row. */

@@ -24,7 +24,7 @@ final class Timeline {
     /** For each key, where its rows begin in {@link #byKey}. */
     private final Column starts = new Column();
 
-    /** The values of other histories by their keys. They are in neither index. */
+    /** For each key, the rows that may be from another history. They are in neither index. */
     private final Map<Integer, List<Integer>> foreign = new HashMap<>();
 
     private final int[] byRevision;

@@ -334,13 +334,17 @@ class SourcesTest extends BackupFixture {
 
     @Test
     void aDatabaseThatBeginsWithTextIsSalvaged() throws IOException {
+        int pageBytes = 4096;
+        int metaPages = 2;
         byte[] snapshot = snapshot();
-        int moved = 32;
+        int textPages = 32;
         ByteBuffer pages =
-                ByteBuffer.allocate(moved * 4096 + snapshot.length).order(ByteOrder.LITTLE_ENDIAN);
-        pages.put(bytes("log\n".repeat(moved * 1024))).put(snapshot);
-        for (int page = moved + 2; page < pages.capacity() / 4096; page++) {
-            pages.putLong(page * 4096, page);
+                ByteBuffer.allocate(textPages * pageBytes + snapshot.length)
+                        .order(ByteOrder.LITTLE_ENDIAN);
+        pages.put(bytes("log\n".repeat(textPages * pageBytes / "log\n".length()))).put(snapshot);
+        // A page begins with its own number, and the text has shifted all pages.
+        for (int page = textPages + metaPages; page < pages.capacity() / pageBytes; page++) {
+            pages.putLong(page * pageBytes, page);
         }
         assertSalvaged(file(pages.array()), "its beginning is damaged", FIRST);
         assertSalvaged(file(tar(Map.of("a.db", pages.array()))), "its beginning is damaged", FIRST);

@@ -110,6 +110,19 @@ class SalvagedWalTest {
                 .startsWith("~ replaced WAL UNCOMMITTED");
     }
 
+    /** The worked example of docs/dev/internals.md. */
+    @Test
+    void theManualsExample() throws IOException {
+        member.apply(put("b", "old"), put("a", "lost"));
+        member.apply(when("b", 2, put("b", "won")), when("b", 2, put("b", "late")));
+        member.apply(delete("a", ""));
+        SalvagedStore store = member.salvage(member.withoutHistory(), member.wal(1));
+        assertThat(history(store, "a")).containsExactly("3 lost WAL", "5 deleted TREE");
+        assertThat(history(store, "b")).containsExactly("4 won TREE");
+        assertThat(history(member.salvage(null, member.wal(1)), "b"))
+                .containsExactly("~ won WAL UNDECIDED outdated?", "~ late WAL UNDECIDED");
+    }
+
     @Test
     void aPurgedWalIsDecidedByItsAnchors() throws IOException {
         member.save(API + "old", "1");
