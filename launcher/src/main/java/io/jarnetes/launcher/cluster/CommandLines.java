@@ -1,7 +1,7 @@
 package io.jarnetes.launcher.cluster;
 
-import io.jarnetes.apiserver.server.admission.MissingAddons;
 import io.jarnetes.apiserver.server.health.ComponentPorts;
+import io.jarnetes.apiserver.server.options.AddonNames;
 import io.jarnetes.launcher.ComponentOptions;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.directory.ExtraArgs;
@@ -348,13 +348,13 @@ public final class CommandLines {
         if (options.nodes() == 0) {
             return List.of();
         }
-        List<String> missing = new ArrayList<>(MissingAddons.NAMES);
+        List<String> missing = new ArrayList<>(AddonNames.ALL);
         if (options.components().checkPods()) {
             // The API server itself serves the metrics of simulated nodes that check Pods.
-            missing.remove(MissingAddons.METRICS);
+            missing.remove(AddonNames.METRICS);
         }
         if (!extra("kube-scheduler").has("config")) {
-            missing.add(MissingAddons.SECOND_SCHEDULER);
+            missing.add(AddonNames.SECOND_SCHEDULER);
         }
         return missing;
     }

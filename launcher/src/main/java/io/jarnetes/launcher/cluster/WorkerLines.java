@@ -1,6 +1,6 @@
 package io.jarnetes.launcher.cluster;
 
-import io.jarnetes.apiserver.server.admission.MissingAddons;
+import io.jarnetes.apiserver.server.options.AddonNames;
 import io.jarnetes.launcher.WorkerOptions;
 import io.jarnetes.launcher.directory.WorkerFiles;
 import io.jarnetes.launcher.workers.Worker;
@@ -37,9 +37,9 @@ public record WorkerLines(WorkerOptions workers, WorkerFiles files, Path pki) {
 
     /** The API server warns of objects that need one of these. */
     List<String> missingAddons() {
-        List<String> missing = new ArrayList<>(MissingAddons.NAMES);
+        List<String> missing = new ArrayList<>(AddonNames.ALL);
         missing.removeAll(workers.addons());
-        return missing.isEmpty() ? List.of(MissingAddons.NONE) : missing;
+        return missing.isEmpty() ? List.of(AddonNames.NONE) : missing;
     }
 
     /** The controller manager's arguments, with those for workers if there are any. */

@@ -1,6 +1,6 @@
 package io.jarnetes.launcher.temporary;
 
-import io.jarnetes.apiserver.server.overrides.Overrides;
+import io.jarnetes.apiserver.server.lab.TestOverrides;
 import io.jarnetes.controllermanager.nodelifecycle.NodeLifecycleController;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
@@ -28,13 +28,13 @@ public final class Faults {
 
     private final Running running;
     private final Switches switches;
-    private final Overrides overrides;
+    private final TestOverrides overrides;
     private final Clock clock;
 
     /** Where the simulated nodes serve logs since their last restart; null before the first. */
     private @Nullable JsonNode endpoints;
 
-    Faults(Running running, Switches switches, Overrides overrides, Clock clock) {
+    Faults(Running running, Switches switches, TestOverrides overrides, Clock clock) {
         this.running = running;
         this.switches = switches;
         this.overrides = overrides;

@@ -1,7 +1,8 @@
 package io.jarnetes.launcher.temporary;
 
-import io.jarnetes.apiserver.server.overrides.Overrides;
-import io.jarnetes.apiserver.server.overrides.Overrides.Name;
+import io.jarnetes.apiserver.server.lab.TestOverrides;
+import io.jarnetes.apiserver.server.lab.TestOverrides.Name;
+import io.jarnetes.apiserver.server.reviews.Redirects.Redirect;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.launcher.network.ApiProbe;
 import io.jarnetes.launcher.text.UserException;
@@ -26,10 +27,10 @@ public final class StandIns {
                     "/apis/apiextensions.k8s.io/v1/customresourcedefinitions");
 
     private final Running running;
-    private final Overrides overrides;
+    private final TestOverrides overrides;
     private final Path dataDir;
 
-    StandIns(Running running, Overrides overrides, Path dataDir) {
+    StandIns(Running running, TestOverrides overrides, Path dataDir) {
         this.running = running;
         this.overrides = overrides;
         this.dataDir = dataDir;
@@ -77,7 +78,7 @@ public final class StandIns {
                 Clock.systemUTC(),
                 new SecureRandom());
         running.catchUp();
-        overrides.redirect(service, new Overrides.Redirect(port, Pem.read(certificate)));
+        overrides.redirect(service, new Redirect(port, Pem.read(certificate)));
         // The garbage collector may have failed to list objects that need a conversion. We can't
         // wait for it, because the test's server may start only after this call.
         running.endBackOffs();

@@ -1,6 +1,6 @@
 package io.jarnetes.launcher.up;
 
-import io.jarnetes.apiserver.server.overrides.Overrides;
+import io.jarnetes.apiserver.server.lab.TestOverrides;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.launcher.Progress;
@@ -23,6 +23,6 @@ public record ClusterParts(
         Controls controls,
         @Nullable StaticPods staticPods,
         List<Program> running,
-        Overrides overrides,
+        TestOverrides overrides,
         ServerTime time,
         Progress progress) {}

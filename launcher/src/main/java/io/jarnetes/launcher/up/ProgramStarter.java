@@ -1,7 +1,8 @@
 package io.jarnetes.launcher.up;
 
 import io.jarnetes.apiserver.server.KubeApiserver;
-import io.jarnetes.apiserver.server.overrides.Overrides;
+import io.jarnetes.apiserver.server.lab.LabSettings;
+import io.jarnetes.apiserver.server.lab.TestOverrides;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServerTime;
@@ -46,15 +47,12 @@ final class ProgramStarter {
             Progress progress) {}
 
     private final Parts parts;
-    private final Overrides overrides = new Overrides();
+    private final TestOverrides overrides = new TestOverrides();
     private final List<Program> running = new CopyOnWriteArrayList<>();
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
     ProgramStarter(Parts parts) {
         this.parts = parts;
-        if (!parts.tools().policy().allowsCalls()) {
-            overrides.confine();
-        }
     }
 
     /** A live list of the programs that run, with the latest start last. */
@@ -63,7 +61,7 @@ final class ProgramStarter {
     }
 
     /** The tests' tokens and redirects, which outlast a restart of the API server. */
-    Overrides overrides() {
+    TestOverrides overrides() {
         return overrides;
     }
 
@@ -112,7 +110,12 @@ final class ProgramStarter {
         }
         return switch (line.program()) {
             case "etcd" -> parts.starts().program(line.component());
-            case "kube-apiserver" -> new KubeApiserver(parts.members().tap(), overrides);
+            case "kube-apiserver" ->
+                    new KubeApiserver(
+                            new LabSettings(
+                                    parts.members().tap(),
+                                    overrides,
+                                    !parts.tools().policy().allowsCalls()));
             case "kube-controller-manager" -> new KubeControllerManager(parts.headStart());
             case "kube-scheduler" -> new KubeScheduler();
             case "node" -> new NodeProgram();
