@@ -1,6 +1,6 @@
 package io.jarnetes.launcher;
 
-import io.jarnetes.launcher.directory.ExtraArgs;
+import io.jarnetes.launcher.text.UserFlag;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,12 +46,17 @@ public record ComponentOptions(boolean apiOnly, Map<String, List<String>> args, 
 
     /** Whether the controller manager or the scheduler runs, and takes part in an election. */
     public boolean holdsLease(String program) {
-        List<String> values = new ExtraArgs(this, program).list("leader-elect");
+        List<String> values = UserFlag.list(flags(program), "leader-elect");
         return !apiOnly && (values.isEmpty() || !values.getLast().matches("(?i)0|f|false"));
     }
 
     /** Whether a controller gives each namespace its ServiceAccount. */
     public boolean createsAccounts() {
-        return !apiOnly && ExtraArgs.enablesController(this, "serviceaccount");
+        return !apiOnly
+                && UserFlag.enablesController(flags("kube-controller-manager"), "serviceaccount");
+    }
+
+    private List<UserFlag> flags(String program) {
+        return UserFlag.parse(program, args(program));
     }
 }
