@@ -111,6 +111,14 @@ class PkiRepairTest {
         repair();
     }
 
+    @Test
+    void aFoldersNameDoesntMakeAFaultAnExpiry() {
+        PkiCheck check =
+                new PkiCheck(
+                        pki(dir.resolve("it expired on monday")), "https://127.0.0.1:6443", false);
+        assertThat(check.faults(PROFILES)).isNotEmpty().noneMatch(PkiCheck.Fault::expired);
+    }
+
     @ParameterizedTest
     @CsvSource({"-2, is not yet valid", "241, expired on 2030-01-11T00:00:00Z"})
     void wrongDatesAreRepairedWithTheSameKeys(int later, String fault) throws IOException {

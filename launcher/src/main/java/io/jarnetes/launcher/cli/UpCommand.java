@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.cli;
 
+import io.jarnetes.base.Failure;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.ServiceManager;
 import io.jarnetes.base.flags.Flag;
@@ -30,6 +31,7 @@ import io.jarnetes.launcher.up.RepairWait;
 import io.jarnetes.launcher.up.RunningCluster;
 import io.jarnetes.launcher.up.Stall;
 import io.jarnetes.launcher.up.StartLog;
+import io.jarnetes.launcher.up.StartOutcome;
 import io.jarnetes.launcher.up.StartPlan;
 import io.jarnetes.launcher.workers.DockerWorkers;
 import io.jarnetes.os.Folders;
@@ -166,6 +168,15 @@ public final class UpCommand extends OwnCommand {
         notTogether(detach, printCommands);
         notTogether(from, printCommands);
         Path dir = OwnFlags.directory(dataDir);
+        try {
+            return run(dir, invocation);
+        } catch (IOException | RuntimeException e) {
+            StartOutcome.report(dir, StartOutcome.State.FAILING, Failure.of(e).kind());
+            throw e;
+        }
+    }
+
+    private int run(Path dir, Invocation invocation) throws IOException {
         Remembered remembered = Remembered.read(dir);
         checkStaticPods(dir);
         boolean inLab = LabContainer.isIndicatedBy(invocation.env());
@@ -315,13 +326,14 @@ public final class UpCommand extends OwnCommand {
             if (!invocation.stop().isDone()) {
                 long started = ManagementFactory.getRuntimeMXBean().getStartTime();
                 double seconds = (System.currentTimeMillis() - started) / 1000.0;
-                out.printf(Locale.ROOT, "%s%.2f s%n%n", Detached.READY, seconds);
+                out.printf(Locale.ROOT, "ready in %.2f s%n%n", seconds);
                 // A container's paths would be wrong on the host; the lab's guide prints the right
                 // ones.
                 if (!inLab && !Detached.isThisProcess()) {
                     printNextSteps(options, false, invocation);
                 }
                 out.flush();
+                StartOutcome.report(options.dataDir(), StartOutcome.State.READY);
                 notifyServiceManager(invocation);
                 if (owner != null) {
                     owner.serve(cluster);

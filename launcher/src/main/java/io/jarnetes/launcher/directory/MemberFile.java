@@ -32,10 +32,9 @@ public final class MemberFile {
      */
     public record Advice(String name, boolean learner, String cause, List<Command> commands) {
 
-        public String sentence(Policy policy, Prompt prompt) {
+        public String cure(Policy policy, Prompt prompt) {
             List<String> lines = commands.stream().map(prompt::line).toList();
-            String cure = "run `" + String.join("`, then `", lines) + "`";
-            return cause + "; " + policy.cure(cure);
+            return policy.cure("run `" + String.join("`, then `", lines) + "`");
         }
 
         /**

@@ -1,10 +1,8 @@
 package io.jarnetes.launcher.directory;
 
-import io.jarnetes.launcher.manifests.ManifestReview;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.os.UserShell;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -18,13 +16,6 @@ public interface Policy {
     /** Whether messages may point at the cause of damage. */
     default boolean explains() {
         return true;
-    }
-
-    /** Filters warnings about manifests: a missing mount would point at a wrong flag. */
-    default List<String> shown(List<String> warnings) {
-        return warnings.stream()
-                .filter(text -> explains() || !text.contains(ManifestReview.NOT_MOUNTED))
-                .toList();
     }
 
     /** The end of an error message: this cure, or a substitute. */

@@ -1,10 +1,12 @@
 package io.jarnetes.launcher.directory;
 
+import io.jarnetes.base.Failure;
 import io.jarnetes.base.FreePorts;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.network.BindAddress;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
+import io.jarnetes.os.SystemError;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -185,15 +187,16 @@ public record Ports(int apiserver, List<MemberSlot> members, int controllerManag
                 socket.bind(new InetSocketAddress(address, asked));
                 return asked;
             } catch (IOException e) {
-                throw new UserException(
-                        "port %d for %s %s".formatted(asked, what, reason(e, flag)), e);
+                String port = "port %d for %s ".formatted(asked, what);
+                if (SystemError.of(e) == SystemError.DENIED) {
+                    throw new UserException(
+                            port + "can't be used: permission denied; choose 1024 or higher", e);
+                }
+                throw new UserException(new Failure(Failure.Kind.PORT_IN_USE, port + inUse(flag)));
             }
         }
 
-        private static String reason(IOException e, String flag) {
-            if (String.valueOf(e.getMessage()).contains("Permission denied")) {
-                return "can't be used: permission denied; choose 1024 or higher";
-            }
+        private static String inUse(String flag) {
             return "is in use: stop what listens there"
                     + switch (flag) {
                         case KEPT -> ", because the cluster in the data directory needs this port";

@@ -20,8 +20,6 @@ import tools.jackson.databind.JsonNode;
  */
 public record ManifestReview(Manifests manifests) {
 
-    public static final String NOT_MOUNTED = "no hostPath is mounted";
-
     private static final Pattern EFFECTIVE =
             Pattern.compile(
                     "metadata\\.(name|labels|annotations|creationTimestamp)|status|dataDirectory"
@@ -37,8 +35,10 @@ public record ManifestReview(Manifests manifests) {
      * The warnings about all files.
      *
      * @param components the names of the cluster's components
+     * @param mounts whether to warn of missing mounts, which may point at a wrong flag
      */
-    public List<String> warnings(List<Manifest> files, Collection<String> components) {
+    public List<String> warnings(
+            List<Manifest> files, Collection<String> components, boolean mounts) {
         Map<String, Manifest> chosen = Manifests.chosen(files);
         List<String> all = new ArrayList<>();
         for (Manifest file : files) {
@@ -60,14 +60,14 @@ public record ManifestReview(Manifests manifests) {
             } else if (file.isComponent() && !components.contains(file.key())) {
                 warn.accept("ignored, because etcd has no such member");
             } else {
-                warnings(file).forEach(warn);
+                warnings(file, mounts).forEach(warn);
             }
         }
         return all;
     }
 
     /** The warnings about one valid manifest. */
-    public List<String> warnings(Manifest manifest) {
+    public List<String> warnings(Manifest manifest, boolean mounts) {
         if (!manifest.isComponent()) {
             return List.of("this Pod is simulated; only the control plane's own Pods really run");
         }
@@ -80,10 +80,10 @@ public record ManifestReview(Manifests manifests) {
         List<String> usual = unmounted(original);
         List<String> flags =
                 unmounted(manifest).stream().filter(flag -> !usual.contains(flag)).toList();
-        if (!flags.isEmpty()) {
+        if (mounts && !flags.isEmpty()) {
             warnings.add(
-                    "%s for %s; that works here, but not on a real node"
-                            .formatted(NOT_MOUNTED, String.join(", ", flags)));
+                    "no hostPath is mounted for %s; that works here, but not on a real node"
+                            .formatted(String.join(", ", flags)));
         }
         return warnings;
     }

@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.members;
 
 import io.jarnetes.apiserver.server.KubeApiserver;
+import io.jarnetes.base.Failure;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.output.Sentence;
@@ -57,7 +58,7 @@ public final class MemberStarts implements Switches.NewMembers, AutoCloseable {
     private final Set<String> ourServers = ConcurrentHashMap.newKeySet();
 
     private @Nullable KubeApiserver apiserver;
-    private volatile @Nullable String refusal;
+    private volatile @Nullable Failure refusal;
     private volatile boolean following;
 
     /**
@@ -100,7 +101,7 @@ public final class MemberStarts implements Switches.NewMembers, AutoCloseable {
                                 + policy.cure(cure));
             }
         } catch (UserException e) {
-            refusal = Sentence.of(e);
+            refusal = Failure.of(e);
         }
         for (MemberSlot slot : lines.ports().members()) {
             if (slot.isMember() || MemberData.exists(lines.member(slot).folder())) {
@@ -146,7 +147,7 @@ public final class MemberStarts implements Switches.NewMembers, AutoCloseable {
         members.register(name);
         boolean operating = components.isOperating();
         boolean othersRun = operating && components.anyMemberRuns();
-        String refused = refusal;
+        Failure refused = refusal;
         if (!operating && refused != null) {
             throw new UserException(refused);
         }

@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.members;
 
+import io.jarnetes.base.Failure;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.launcher.UpOptions;
@@ -347,7 +348,9 @@ final class Membership {
                 && (hasData
                         ? isOfRemovedMember(own.folder())
                         : !member.get().clientUrls().isEmpty())) {
-            throw refusal(advice().lost(own, member.get(), !unstarted().isEmpty()));
+            throw refusal(
+                    Failure.Kind.DATA_MISSING,
+                    advice().lost(own, member.get(), !unstarted().isEmpty()));
         }
         if (!hasData) {
             oneCluster.expectNew(name);
@@ -407,6 +410,11 @@ final class Membership {
     }
 
     private UserException refusal(Advice advice) {
-        return new UserException(advice.sentence(policy, Prompt.of(dir)));
+        return refusal(Failure.Kind.CANNOT_JOIN, advice);
+    }
+
+    private UserException refusal(Failure.Kind kind, Advice advice) {
+        return new UserException(
+                new Failure(kind, "", advice.cause(), advice.cure(policy, Prompt.of(dir))));
     }
 }

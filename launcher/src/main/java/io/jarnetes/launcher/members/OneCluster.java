@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.members;
 
+import io.jarnetes.base.Failure;
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.directory.DataDirectory;
@@ -254,7 +255,7 @@ public final class OneCluster {
         String cure =
                 "`%s` restores all of them together, from a snapshot or from the folder of a stopped member"
                         .formatted(command.strip());
-        return new UserException(
-                "etcd's members don't form one cluster: %s; %s".formatted(why, policy.cure(cure)));
+        String cause = "etcd's members don't form one cluster: " + why;
+        return new UserException(new Failure(Failure.Kind.SPLIT, "", cause, policy.cure(cure)));
     }
 }

@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.snapshot;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
+import io.jarnetes.base.Failure;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.inspect.backup.Backup;
@@ -20,8 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A backup that is to be restored, into a cluster or as a new one. */
@@ -124,14 +123,13 @@ public final class SavedCluster implements InitialData {
 
     /** Only a restore reads the freelist, and etcdutl's error about it names a temporary copy. */
     private RuntimeException explained(RuntimeException failure) {
-        Matcher damage =
-                Pattern.compile("corrupt at offset \\d+: ([^;]*)").matcher(Sentence.of(failure));
-        return damage.find()
+        Failure damage = Failure.of(failure);
+        return damage.kind() == Failure.Kind.DATA_DAMAGED
                 ? new UserException(
                         "%s is damaged: %s; `jarnetes open %s` still shows its objects"
                                 .formatted(
                                         source,
-                                        damage.group(1),
+                                        damage.cause(),
                                         ShellSyntax.current().quoted(source)),
                         failure)
                 : failure;

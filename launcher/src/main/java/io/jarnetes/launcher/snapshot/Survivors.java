@@ -21,7 +21,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Finds the folder to save when no member serves clients, or too few run for a quorum. */
 final class Survivors {
@@ -58,9 +60,14 @@ final class Survivors {
             readable.removeIf(member -> !matchesAny(member, running));
         }
         List<Member> agreeing = new OneCluster(dir, policy, () -> readable).majority();
+        // Reading a WAL is slow, and a comparator would do it for each comparison.
+        Map<Member, Long> lastIndexes = new HashMap<>();
+        agreeing.forEach(member -> lastIndexes.put(member, lastIndex(member.folder())));
         List<Member> ordered =
                 agreeing.stream()
-                        .sorted(Comparator.comparingLong(member -> -lastIndex(member.folder())))
+                        .sorted(
+                                Comparator.comparingLong(
+                                        member -> -lastIndexes.getOrDefault(member, -1L)))
                         .toList();
         if (ordered.isEmpty()) {
             throw new UserException(

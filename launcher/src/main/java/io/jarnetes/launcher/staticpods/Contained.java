@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.staticpods;
 
+import io.jarnetes.base.Failure;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.output.Sentence;
@@ -12,11 +13,12 @@ import java.nio.charset.StandardCharsets;
 record Contained(Program program, ContainerRun container) implements Program {
 
     /** Runs instead of the program if its manifest is refused, and only prints the reason. */
-    record Refused(String name, String why) implements Program {
+    record Refused(String name, Failure why) implements Program {
 
         @Override
         public int run(Invocation invocation) {
-            invocation.err().println(why);
+            invocation.err().println(why.text());
+            invocation.failures().accept(why);
             return ContainerRun.START_ERROR;
         }
     }

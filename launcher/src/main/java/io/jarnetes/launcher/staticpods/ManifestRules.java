@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.staticpods;
 
+import io.jarnetes.base.Failure;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.directory.MemberData;
@@ -29,14 +30,14 @@ public final class ManifestRules {
     }
 
     /** Why the program can't be started from this valid manifest; empty if it can. */
-    public static Optional<String> refusal(
+    public static Optional<Failure> refusal(
             Manifests manifests,
             Manifest manifest,
             String program,
             CommandLines lines,
             Policy policy) {
         if (!manifest.program().matches("(/usr/local/bin/)?" + program)) {
-            return Optional.of(
+            return refused(
                     "exec: %s: executable file not found in $PATH; this Pod has only %s"
                             .formatted(GoQuote.of(manifest.program()), program));
         }
@@ -45,13 +46,13 @@ public final class ManifestRules {
         String flag = etcd ? Manifests.DATA_DIR : Manifests.ENCRYPTION;
         Optional<Path> path = manifests.path(manifest, flag);
         if (path.isEmpty() && (etcd || !manifest.flag(flag).isEmpty())) {
-            return Optional.of("--" + flag + " and its volume must have absolute paths");
+            return refused("--" + flag + " and its volume must have absolute paths");
         }
         return path.filter(_ -> etcd)
                 .flatMap(folder -> memberRefusal(manifests, manifest, folder, lines, policy));
     }
 
-    private static Optional<String> memberRefusal(
+    private static Optional<Failure> memberRefusal(
             Manifests manifests,
             Manifest manifest,
             Path folder,
@@ -63,15 +64,20 @@ public final class ManifestRules {
                         .toList();
         if (!folder.equals(manifests.dir().resolve(manifest.key()))) {
             if (folder.endsWith("member") && MemberData.exists(folder.resolveSibling(""))) {
-                return Optional.of(folder + " is inside a data folder of etcd; use its parent");
+                return refused(folder + " is inside a data folder of etcd; use its parent");
             }
             if (!MemberData.exists(folder)) {
                 String cure =
                         "restore a snapshot into it with `etcdutl snapshot restore FILE --data-dir FOLDER`";
-                return Optional.of(folder + " has no data for etcd; " + policy.cure(cure));
+                return Optional.of(
+                        new Failure(
+                                Failure.Kind.DATA_MISSING,
+                                folder.toString(),
+                                folder + " has no data for etcd",
+                                policy.cure(cure)));
             }
             if (others.stream().anyMatch(other -> other.folder().equals(folder))) {
-                return Optional.of(folder + " belongs to another member");
+                return refused(folder + " belongs to another member");
             }
         }
         String recovery = "to recover a cluster, use `jarnetes snapshot restore`";
@@ -83,7 +89,11 @@ public final class ManifestRules {
                 .map(flag ->
                         "--"
                                 + flag
-                                + " would separate this member from its data or from the others; "
-                                + policy.cure(recovery));
+                                + " would separate this member from its data or from the others")
+                .map(cause -> new Failure(Failure.Kind.OTHER, "", cause, policy.cure(recovery)));
+    }
+
+    private static Optional<Failure> refused(String why) {
+        return Optional.of(new Failure(Failure.Kind.OTHER, why));
     }
 }

@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.staticpods;
 
+import io.jarnetes.base.Failure;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.output.Sentence;
@@ -123,7 +124,7 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
         if (line.hasManifest()) {
             Active next = next(line);
             ContainerRun run = Objects.requireNonNull(next.run());
-            Optional<String> refusal =
+            Optional<Failure> refusal =
                     ManifestRules.refusal(
                             manifests, next.manifest(), line.program(), lines, policy);
             if (refusal.isPresent()) {
@@ -179,7 +180,7 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
                         ? before.pod()
                         : new StaticPod(
                                 manifest.running(),
-                                policy.shown(new ManifestReview(manifests).warnings(manifest)),
+                                new ManifestReview(manifests).warnings(manifest, policy.explains()),
                                 time.clock());
         Active now = new Active(manifest, pod, manifest.isComponent() ? pod.start() : null);
         active.put(manifest.key(), now);
@@ -254,7 +255,8 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
         Map<String, Manifest> chosen = Manifests.chosen(files);
         if (!files.equals(reviewed)) {
             reviewed = files;
-            List<String> now = new ManifestReview(manifests).warnings(files, applied.keySet());
+            List<String> now =
+                    new ManifestReview(manifests).warnings(files, applied.keySet(), true);
             now.stream().filter(text -> !warnings.contains(text)).forEach(notices);
             warnings = now;
             chosen.values().stream()

@@ -158,7 +158,7 @@ public final class Credentials {
     /** Fails at once if a certificate that a component needs has expired. */
     void requireUnexpired() {
         for (PkiCheck.Fault fault : cluster.blockingFaults(false)) {
-            if (fault.text().contains(" expired on ")) {
+            if (fault.expired()) {
                 throw new UserException(
                         "%s; run `%s`"
                                 .formatted(

@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.up;
 
+import io.jarnetes.base.Failure;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.directory.DataDirectory;
@@ -7,6 +8,7 @@ import io.jarnetes.launcher.directory.Logs;
 import io.jarnetes.launcher.directory.Policy;
 import io.jarnetes.launcher.text.CommandName;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.up.StartOutcome.State;
 import io.jarnetes.os.Platform;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -31,20 +33,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Detached {
 
-    /** How the line begins that {@code up} prints when it is ready. */
-    public static final String READY = "ready in ";
-
-    /** The first line that {@code up} prints when it needs a repair. */
-    static final String NOT_READY = "The cluster can't become ready:";
-
-    /** The beginning of the last line of that message. */
-    static final String STAYS = "It keeps running, and becomes ready after the repair.";
-
     /** The variables from which every JVM takes further options. */
     public static final List<String> OPTION_VARIABLES =
             List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
-    private static final String PROPERTY = "jarnetes.detached";
+    /** Names the file of the {@link StartOutcome}, in the folder of logs. */
+    static final String PROPERTY = "jarnetes.detached";
+
     private static final String ERROR = "up: ";
     private static final long LOOK_NANOS = 20_000_000;
 
@@ -53,13 +48,12 @@ public final class Detached {
     private final Path log;
     private final Invocation invocation;
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
-    private boolean failing;
-    private boolean needsRepair;
+    private long shownBytes;
 
     public Detached(Path dir, Policy policy, Invocation invocation) {
         this.dir = dir;
         this.policy = policy;
-        this.log = new Logs(DataDirectory.logs(dir)).file("up");
+        this.log = log(dir);
         this.invocation = invocation;
     }
 
@@ -67,14 +61,18 @@ public final class Detached {
         InputStream open() throws IOException;
     }
 
+    static Path log(Path dir) {
+        return new Logs(DataDirectory.logs(dir)).file("up");
+    }
+
     /** Whether this is the second process. */
     public static boolean isThisProcess() {
-        return Boolean.getBoolean(PROPERTY);
+        return System.getProperty(PROPERTY) != null;
     }
 
     /**
      * Returns 0 when the control plane is ready, 1 when it waits for a repair, and otherwise the
-     * status with which it ended.
+     * status with which it ended. The invocation learns the kind of failure then.
      *
      * @param pipe the source of {@code --from}, if only this process can read it
      */
@@ -89,14 +87,18 @@ public final class Detached {
             Files.createDirectories(directory.logs());
             Files.write(log, new byte[0]);
         }
+        Path outcome = Files.createTempFile(DataDirectory.logs(dir), ".start-", "");
         try (InputStream output = Files.newInputStream(log)) {
-            Process process = builder(pipe != null).start();
+            StartOutcome.OPEN.write(outcome);
+            Process process = builder(pipe != null, outcome).start();
             if (pipe == null) {
                 process.getOutputStream().close();
             } else {
                 Thread.ofPlatform().daemon().start(() -> feed(pipe, process));
             }
-            return follow(process, output);
+            return follow(process, output, outcome);
+        } finally {
+            Files.deleteIfExists(outcome);
         }
     }
 
@@ -111,13 +113,13 @@ public final class Detached {
         }
     }
 
-    private ProcessBuilder builder(boolean piped) {
+    private ProcessBuilder builder(boolean piped, Path outcome) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
         command.addAll(
                 List.of(
-                        "-D" + PROPERTY + "=true",
+                        "-D" + PROPERTY + "=" + outcome.getFileName(),
                         "-Dstdout.encoding=UTF-8",
                         "-Dstderr.encoding=UTF-8"));
         String path = System.getProperty("java.class.path");
@@ -137,15 +139,19 @@ public final class Detached {
         return builder.redirectErrorStream(true).redirectOutput(Redirect.appendTo(log.toFile()));
     }
 
-    private int follow(Process process, InputStream output) throws IOException {
+    private int follow(Process process, InputStream output, Path file) throws IOException {
         while (true) {
             boolean ended = !process.isAlive();
             boolean interrupted = invocation.stop().isDone();
-            if (show(output) && !interrupted && !ended) {
+            StartOutcome outcome = StartOutcome.read(file);
+            // Read it again after the output, in which errors may have begun meanwhile.
+            show(output.readAllBytes(), StartOutcome.read(file).errorsFrom());
+            if (outcome.state() == State.READY && !interrupted && !ended) {
                 return 0;
             }
             if (ended) {
-                if (!failing) {
+                invocation.failures().accept(new Failure(outcome.kind(), "`up` has ended"));
+                if (shownBytes <= outcome.errorsFrom()) {
                     invocation
                             .err()
                             .printf(
@@ -156,28 +162,25 @@ public final class Detached {
             }
             if (interrupted) {
                 Platform.current().requestStop(process.toHandle(), dir);
-            } else if (needsRepair) {
+            } else if (outcome.state() == State.NEEDS_REPAIR) {
                 return 1;
             }
             LockSupport.parkNanos(LOOK_NANOS);
         }
     }
 
-    /** Prints the new lines; returns whether one of them says that it is ready. */
-    private boolean show(InputStream output) throws IOException {
-        boolean ready = false;
-        for (byte next : output.readAllBytes()) {
+    /** Prints the complete lines. */
+    private void show(byte[] output, long errorsFrom) {
+        for (byte next : output) {
+            shownBytes++;
             if (next != '\n') {
                 line.write(next);
                 continue;
             }
             String text = line.toString(StandardCharsets.UTF_8);
             line.reset();
-            failing |= text.startsWith(ERROR) || text.startsWith(NOT_READY);
-            needsRepair |= text.startsWith(STAYS);
-            ready |= text.startsWith(READY);
-            (failing ? invocation.err() : invocation.out()).println(text);
+            // An empty line before the errors still belongs to the output.
+            (shownBytes - 1 > errorsFrom ? invocation.err() : invocation.out()).println(text);
         }
-        return ready;
     }
 }

@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.up;
 
+import io.jarnetes.base.Failure;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.cluster.ComponentRules;
@@ -109,6 +110,7 @@ public record PrintedCommands(List<String> commands, List<String> notes) {
                     writer.describeOverrides(manifest, line.program(), line.args())
                             .ifPresent(text -> notes.add("# " + text));
                     ManifestRules.refusal(manifests, manifest, line.program(), lines, policy)
+                            .map(Failure::text)
                             .ifPresentOrElse(
                                     why -> notes.add("# left out: " + why),
                                     () -> edited.add(line.with(manifests.args(manifest))));

@@ -79,17 +79,15 @@ public final class ReadyText {
         }
         return """
 
-        %s
+        The cluster can't become ready:
         %s
 
-        %s%s%s %s stops it.
+        %s%sIt keeps running, and becomes ready after the repair. %s stops it.
         """
                 .formatted(
-                        Detached.NOT_READY,
                         name.in(causes.text()),
                         connect,
                         inLab ? "" : console,
-                        Detached.STAYS,
                         Detached.isThisProcess() ? command("stop", dir, syntax, name) : "Ctrl-C");
     }
 

@@ -61,11 +61,13 @@ public final class RepairWait implements AutoCloseable {
             fileWritten = file.write(leftBehind);
             deadline = isUnattended() ? new RepairDeadline(file.touched()) : null;
         }
+        StartOutcome.report(dir, StartOutcome.State.FAILING);
         invocation.out().print(message);
         if (first && deadline != null) {
             invocation.out().println(CommandName.of(invocation.env()).in(RepairDeadline.RULE));
         }
         invocation.out().flush();
+        StartOutcome.report(dir, StartOutcome.State.NEEDS_REPAIR);
         startThread();
     }
 

@@ -1,11 +1,13 @@
 package io.jarnetes.launcher.workers;
 
+import io.jarnetes.base.Failure;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.inspect.InspectException;
 import io.jarnetes.inspect.TemporaryFolder;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
 import io.jarnetes.os.Platform;
+import io.jarnetes.os.SystemError;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -48,10 +50,15 @@ public record Docker(String program) {
     String run(List<String> args) {
         Result result = attempt(args);
         if (!result.ok()) {
-            throw new UserException(
-                    "`docker %s` has failed: %s".formatted(args.getFirst(), oneLine(result.err())));
+            throw failed("`docker " + args.getFirst() + "` has failed", result.err());
         }
         return result.out();
+    }
+
+    /** An error that quotes the output of Docker, or of a container. */
+    static UserException failed(String what, String output) {
+        Failure.Kind kind = Failure.Kind.of(SystemError.printedIn(output));
+        return new UserException(new Failure(kind, what + ": " + oneLine(output)));
     }
 
     /** Fields of a container, an image or a network; empty if there is none of this name. */

@@ -2,7 +2,6 @@ package io.jarnetes.launcher.workers;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
-import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -54,7 +53,7 @@ record WorkerContainer(
         follow(adopted ? "0" : "all", invocation);
         while (!invocation.stop().isDone()) {
             if (!runs()) {
-                throw new UserException("its container has ended: " + lastWords());
+                throw Docker.failed("its container has ended", lastWords());
             }
             LockSupport.parkNanos(PAUSE_NANOS);
             follow("0", invocation);
@@ -75,7 +74,7 @@ record WorkerContainer(
             return status.isEmpty() ? "it was removed" : "exit status " + status;
         }
         Docker.Result log = docker.attempt(List.of("logs", "--tail=1", container()));
-        return Docker.oneLine(log.out() + log.err());
+        return log.out() + log.err();
     }
 
     private List<String> arguments() {

@@ -46,7 +46,11 @@ class ManifestsTest {
     }
 
     private List<String> warnings() {
-        return new ManifestReview(manifests()).warnings(manifests().files(), List.of(ETCD));
+        return new ManifestReview(manifests())
+                .warnings(
+                        manifests().files(),
+                        List.of(ETCD),
+                        ChallengePolicy.orUsual(manifests().dir()).explains());
     }
 
     @Test
@@ -79,14 +83,10 @@ class ManifestsTest {
         edit("--v=0", "--cert-file=/wrong.crt");
         Files.copy(manifests().file(ETCD), manifests().folder().resolve("etcd.bak"));
         Path dir = manifests().dir();
-        assertThat(ChallengePolicy.orUsual(dir).shown(warnings()))
-                .anyMatch(text -> text.contains("--cert-file"));
+        assertThat(warnings()).anyMatch(text -> text.contains("--cert-file"));
         Files.createDirectories(ChallengeFiles.folder(dir));
         Files.createFile(ChallengeFiles.definition(dir));
-        assertThat(ChallengePolicy.orUsual(dir).shown(warnings()))
-                .singleElement()
-                .asString()
-                .contains("etcd.bak");
+        assertThat(warnings()).singleElement().asString().contains("etcd.bak");
     }
 
     @Test

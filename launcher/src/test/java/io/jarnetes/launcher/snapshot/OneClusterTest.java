@@ -4,6 +4,7 @@ import static io.jarnetes.launcher.snapshot.Fixtures.put;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.base.Failure;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.etcd.ctl.etcdutl.EtcdutlProgram;
 import io.jarnetes.etcd.storage.bbolt.Db;
@@ -110,7 +111,9 @@ class OneClusterTest {
 
     private void refused(String why) {
         assertThatThrownBy(cluster::checkAll)
-                .hasMessageContainingAll(why, "`jarnetes snapshot restore FILE --data-dir ");
+                .hasMessageContainingAll(why, "`jarnetes snapshot restore FILE --data-dir ")
+                .extracting(error -> Failure.of(error).kind())
+                .isEqualTo(Failure.Kind.SPLIT);
     }
 
     @Test

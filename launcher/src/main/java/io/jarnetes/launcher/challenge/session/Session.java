@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.challenge.session;
 
+import io.jarnetes.base.Failure;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.console.lessons.Language;
@@ -31,6 +32,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
@@ -126,9 +128,9 @@ public final class Session {
     }
 
     private void launch(boolean ephemeral) throws IOException {
-        Optional<String> error = up(ephemeral);
+        Optional<Failure> error = up(ephemeral);
         // Two challenges that start together both find the usual ports free.
-        if (error.filter(Session::isPortClash).isPresent()) {
+        if (error.filter(failure -> failure.kind() == Failure.Kind.PORT_IN_USE).isPresent()) {
             if (ChallengeContainer.of(invocation.env()).isPresent()) {
                 throw new UserException(
                         "a lab runs one challenge at a time; stop the other one with `jarnetes challenge stop --data-dir DIR`");
@@ -140,14 +142,8 @@ public final class Session {
         }
     }
 
-    /** A failed step of the set-up may quote any text. */
-    static boolean isPortClash(String error) {
-        return error.matches("(?s).*(\\bport\\b[^\\n]* is|ddress already) in use(?! by).*")
-                && !error.matches("(?s).*\\.yaml:\\d+: \\S+ failed: .*");
-    }
-
     /** Returns the error of {@code up}, whose process has ended then. */
-    private Optional<String> up(boolean ephemeral) throws IOException {
+    private Optional<Failure> up(boolean ephemeral) throws IOException {
         List<String> args = new ArrayList<>(List.of("--data-dir=" + dir));
         Optional<ChallengeContainer> container = ChallengeContainer.of(invocation.env());
         if (container.isPresent()) {
@@ -156,6 +152,7 @@ public final class Session {
             args.add("--ephemeral-ports");
         }
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
+        CompletableFuture<Failure> reported = new CompletableFuture<>();
         Invocation silent =
                 new Invocation(
                         args,
@@ -163,16 +160,17 @@ public final class Session {
                         new PrintStream(
                                 OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8),
                         new PrintStream(errors, true, StandardCharsets.UTF_8),
-                        invocation.stop());
+                        invocation.stop(),
+                        invocation.time(),
+                        invocation.warnings(),
+                        reported::complete);
         if (new Detached(dir, ChallengePolicy.orUsual(dir), silent).start(null) == 0) {
             return Optional.empty();
         }
+        Failure unknown = new Failure(Failure.Kind.OTHER, "interrupted; nothing is left running");
+        String text = errors.toString(StandardCharsets.UTF_8).strip().replaceFirst("^up: ", "");
         return Optional.of(
-                invocation.stop().isDone()
-                        ? "interrupted; nothing is left running"
-                        : errors.toString(StandardCharsets.UTF_8)
-                                .strip()
-                                .replaceFirst("^up: ", ""));
+                invocation.stop().isDone() ? unknown : reported.getNow(unknown).worded(text));
     }
 
     /** Stops the cluster in order, if it runs. */

@@ -191,7 +191,8 @@ record LiveCluster(Observer observer, Path dir, Policy policy) implements Cluste
     public List<String> manifestWarnings() {
         return Manifests.of(dir)
                 .map(all ->
-                        policy.shown(new ManifestReview(all).warnings(manifests(), staticPods())))
+                        new ManifestReview(all)
+                                .warnings(manifests(), staticPods(), policy.explains()))
                 .orElse(List.of());
     }
 
