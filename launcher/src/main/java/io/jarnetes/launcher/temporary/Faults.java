@@ -132,7 +132,7 @@ public final class Faults {
                 answer = api.send("PUT", NODES + name + "/status", edited);
             }
         } while (answer.code() == 409 && ++attempts < WRITE_ATTEMPTS);
-        var _ = Running.found(answer);
+        var _ = Running.found(answer, "the status of " + name + " can't be written");
     }
 
     private String checked(String node) {

@@ -83,8 +83,12 @@ record Running(List<Program> programs, CommandLines lines, PkiDirectory pki) {
 
     /** Whether the object of a request exists; throws after any other failure. */
     static boolean found(Answer answer) {
+        return found(answer, "a request to the API server failed");
+    }
+
+    static boolean found(Answer answer, String failure) {
         if (!answer.ok() && answer.code() != 404) {
-            throw new UserException("a request to the API server failed: " + answer.text());
+            throw new UserException(failure + ": " + answer.text());
         }
         return answer.ok();
     }

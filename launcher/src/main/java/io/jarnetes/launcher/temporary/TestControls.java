@@ -24,7 +24,11 @@ public final class TestControls implements AutoCloseable {
     private @Nullable Faults faults;
 
     private @Nullable StandIns standIns;
-    private volatile @Nullable Snapshots snapshots;
+
+    /** Guards the next field. A reset holds this object's own lock, and mustn't delay a stop. */
+    private final Object opening = new Object();
+
+    private @Nullable Snapshots snapshots;
 
     public TestControls(RunningCluster cluster) {
         this.cluster = cluster;
@@ -41,14 +45,16 @@ public final class TestControls implements AutoCloseable {
 
     private Snapshots snapshots() {
         requireTemporary();
-        if (snapshots == null) {
-            snapshots =
-                    new Snapshots(
-                            cluster.etcdEndpoints(),
-                            cluster.insecureEtcd() ? null : cluster.pki(),
-                            parts.running());
+        synchronized (opening) {
+            if (snapshots == null) {
+                snapshots =
+                        new Snapshots(
+                                cluster.etcdEndpoints(),
+                                cluster.insecureEtcd() ? null : cluster.pki(),
+                                parts.running());
+            }
+            return snapshots;
         }
-        return snapshots;
     }
 
     public void advance(Duration by) {
@@ -108,8 +114,10 @@ public final class TestControls implements AutoCloseable {
 
     @Override
     public void close() {
-        if (snapshots != null) {
-            snapshots.close();
+        synchronized (opening) {
+            if (snapshots != null) {
+                snapshots.close();
+            }
         }
     }
 }

@@ -14,7 +14,7 @@ final class AdministratorKey implements AutoCloseable {
 
     private final Credentials credentials;
     private final FutureTask<KeyPair> keys = new FutureTask<>(Algorithm.RSA_2048::generate);
-    private boolean done;
+    private volatile boolean done;
 
     AdministratorKey(Credentials credentials) {
         this.credentials = credentials;
@@ -25,29 +25,32 @@ final class AdministratorKey implements AutoCloseable {
         Thread.ofPlatform().daemon().name("admin-key").start(keys);
     }
 
-    /**
-     * Replaces the first key, once. Damaged files stay as they are, for {@code status} to report.
-     */
-    synchronized void replace() {
+    /** Replaces the first key, once. */
+    void replace() {
         try {
-            if (!done
-                    && !credentials.pki().suitsEveryClient(Profiles.admin())
-                    && !credentials.hasFaults()) {
+            if (!done && !credentials.pki().suitsEveryClient(Profiles.admin())) {
                 // This does nothing if another thread has begun.
                 keys.run();
-                credentials
-                        .pki()
-                        .replaceKeys(Profiles.admin(), credentials.pkiOptions(), keys.get());
+                write(keys.get());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | RuntimeException e) {
             // Most clients can use the first key, and the next start tries again.
         }
+        // The lock waits for another thread that is still writing.
+        close();
+    }
+
+    private synchronized void write(KeyPair pair) {
+        // Don't overwrite damaged files: `status` should report them as they are.
+        if (!done && !credentials.hasFaults()) {
+            credentials.pki().replaceKeys(Profiles.admin(), credentials.pkiOptions(), pair);
+        }
         done = true;
     }
 
-    /** Prevents further writes. */
+    /** Prevents further writes. It doesn't wait for a key, which the next start will then make. */
     @Override
     public synchronized void close() {
         done = true;
