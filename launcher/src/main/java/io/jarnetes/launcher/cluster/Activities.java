@@ -17,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
@@ -26,7 +25,7 @@ import java.util.stream.Stream;
  */
 public final class Activities {
 
-    private static final long POLL_NANOS = 500_000;
+    private static final Duration POLL = Duration.ofNanos(500_000);
 
     /** A watch that is opened later has missed the announcement, so it is repeated this often. */
     private static final int POLLS_PER_ANNOUNCEMENT = 100;
@@ -59,7 +58,7 @@ public final class Activities {
         try {
             for (Activity activity : all()) {
                 while (!activity.pause(PAUSE_ATTEMPT)) {
-                    requireTime(timeout, activity.state().name());
+                    waitFor(activity.state().name(), timeout, Duration.ZERO);
                 }
                 pause.paused().add(activity);
             }
@@ -82,8 +81,7 @@ public final class Activities {
         for (Activity activity : all()) {
             // Without its API server, an informer fails and is no longer behind.
             while (activity instanceof Informer informer && behind(informer, changes)) {
-                requireTime(timeout, informer.state().name());
-                LockSupport.parkNanos(POLL_NANOS);
+                waitFor(informer.state().name(), timeout, POLL);
                 if (++polls % POLLS_PER_ANNOUNCEMENT == 0) {
                     changes = announceChanges(timeout);
                 }
@@ -117,8 +115,7 @@ public final class Activities {
             try {
                 return storage().map(Storage::announceChanges).orElse(Map.of());
             } catch (StorageException e) {
-                requireTime(timeout, "kube-apiserver");
-                LockSupport.parkNanos(POLLS_PER_ANNOUNCEMENT * POLL_NANOS);
+                waitFor("kube-apiserver", timeout, POLL.multipliedBy(POLLS_PER_ANNOUNCEMENT));
             }
         }
     }
@@ -140,8 +137,7 @@ public final class Activities {
         ProgressTimeout timeout = new ProgressTimeout(limit);
         wakeTasks();
         for (Optional<String> busy = busy(); busy.isPresent(); busy = busy()) {
-            requireTime(timeout, busy.get());
-            LockSupport.parkNanos(POLL_NANOS);
+            waitFor(busy.get(), timeout, POLL);
         }
     }
 
@@ -201,8 +197,8 @@ public final class Activities {
                 .findAny();
     }
 
-    private static void requireTime(ProgressTimeout timeout, String name) {
-        if (timeout.exhausted()) {
+    private static void waitFor(String name, ProgressTimeout timeout, Duration pause) {
+        if (!timeout.pause(pause)) {
             throw new UserException(
                     "the control plane hasn't come to rest within %d s, because %s is still busy; see the logs"
                             .formatted(timeout.waited().toSeconds(), name));

@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
@@ -34,7 +33,7 @@ public record Ports(int apiserver, List<MemberSlot> members, int controllerManag
     /** An {@code up} whose data directory was just deleted keeps its ports for a moment. */
     private static final Duration RELEASE_LIMIT = Duration.ofMillis(250);
 
-    private static final long RETRY_NANOS = 25_000_000;
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(25);
 
     public Ports {
         members = List.copyOf(members);
@@ -114,10 +113,9 @@ public record Ports(int apiserver, List<MemberSlot> members, int controllerManag
             try {
                 return choose(options, kept, true);
             } catch (UserException e) {
-                if (!(e.getCause() instanceof BindException) || timeout.exhausted()) {
+                if (!(e.getCause() instanceof BindException) || !timeout.pause(RETRY_PAUSE)) {
                     throw e;
                 }
-                LockSupport.parkNanos(RETRY_NANOS);
             }
         }
     }

@@ -13,7 +13,6 @@ import io.jarnetes.pki.PkiDirectory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -25,7 +24,7 @@ record Running(List<Program> programs, CommandLines lines, PkiDirectory pki) {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final Duration REACTION_LIMIT = Duration.ofSeconds(10);
-    private static final long POLL_NANOS = 5_000_000;
+    private static final Duration POLL = Duration.ofMillis(5);
 
     /** The latest run of a program. An earlier one stays in the list for a moment after its end. */
     <T extends Program> Optional<T> latest(Class<T> type) {
@@ -61,24 +60,13 @@ record Running(List<Program> programs, CommandLines lines, PkiDirectory pki) {
 
     /** Lets the controllers react. It is no error if a test's operator keeps them busy. */
     void awaitReactions() {
-        var _ = holdsWithin(REACTION_LIMIT, new Activities(programs, LIMIT)::atRest);
+        new ProgressTimeout(REACTION_LIMIT).await(POLL, new Activities(programs, LIMIT)::atRest);
     }
 
     static void await(String what, BooleanSupplier condition) {
-        if (!holdsWithin(LIMIT, condition)) {
+        if (!new ProgressTimeout(LIMIT).await(POLL, condition)) {
             throw new UserException("time ran out waiting for " + what + "; see the logs");
         }
-    }
-
-    private static boolean holdsWithin(Duration limit, BooleanSupplier condition) {
-        ProgressTimeout timeout = new ProgressTimeout(limit);
-        while (!condition.getAsBoolean()) {
-            if (timeout.exhausted()) {
-                return false;
-            }
-            LockSupport.parkNanos(POLL_NANOS);
-        }
-        return true;
     }
 
     /** Whether the object of a request exists; throws after any other failure. */

@@ -7,7 +7,6 @@ import io.jarnetes.launcher.timeout.ProgressTimeout;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * The last step of a start: waits for what controllers and nodes add to a cluster, such as the
@@ -21,7 +20,7 @@ public final class FirstWrites {
     /** An existing cluster seldom lacks anything, and its workloads may never let it rest. */
     private static final Duration EXISTING_LIMIT = Duration.ofSeconds(2);
 
-    private static final long POLL_NANOS = 5_000_000;
+    private static final Duration POLL = Duration.ofMillis(5);
 
     private FirstWrites() {}
 
@@ -32,13 +31,11 @@ public final class FirstWrites {
         Activities activities = new Activities(running, limit);
         ProgressTimeout timeout = new ProgressTimeout(limit);
         try {
-            while (!stop.isDone() && !(existing ? activities.atRest() : isFinished(activities))) {
-                if (timeout.exhausted()) {
-                    return false;
-                }
-                LockSupport.parkNanos(POLL_NANOS);
-            }
-            return true;
+            return timeout.await(
+                    POLL,
+                    () ->
+                            stop.isDone()
+                                    || (existing ? activities.atRest() : isFinished(activities)));
         } catch (UserException e) {
             // The informers haven't caught up within the limit.
             return false;

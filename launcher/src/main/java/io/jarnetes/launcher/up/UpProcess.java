@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 /** Ends the process that holds a data directory, if there is one, and waits for that. */
 public final class UpProcess {
 
-    private static final long LOOK_NANOS = 20_000_000;
+    private static final Duration POLL = Duration.ofMillis(20);
 
     /** How long a control plane that is just starting may take to write down its process ID. */
     private static final Duration START_LIMIT = Duration.ofSeconds(2);
@@ -59,7 +59,7 @@ public final class UpProcess {
                                 .formatted(pid, dir));
             }
             ProgressTimeout timeout = new ProgressTimeout(STOP_LIMIT);
-            if (!released(dir, timeout)) {
+            if (!timeout.await(POLL, () -> !DirectoryLock.isHeld(dir))) {
                 throw new UserException(
                         "time ran out: process %d still runs after %d s; `%s` ends it, and no data is lost"
                                 .formatted(
@@ -88,18 +88,8 @@ public final class UpProcess {
                                 : "the process that runs the control plane on %s isn't known: stop it with Ctrl-C where it was started"
                                         .formatted(dir));
             }
-            LockSupport.parkNanos(LOOK_NANOS);
+            LockSupport.parkNanos(POLL.toNanos());
         }
         return Optional.empty();
-    }
-
-    private static boolean released(Path dir, ProgressTimeout timeout) {
-        while (DirectoryLock.isHeld(dir)) {
-            if (timeout.exhausted()) {
-                return false;
-            }
-            LockSupport.parkNanos(LOOK_NANOS);
-        }
-        return true;
     }
 }

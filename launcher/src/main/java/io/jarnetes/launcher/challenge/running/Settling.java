@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
@@ -73,9 +72,9 @@ final class Settling implements Progress {
     private void watch(CompletableFuture<Void> over) {
         Map<Duration, ProgressTimeout> timeouts = new HashMap<>();
         try {
-            while (!over.isDone()
-                    && !timeouts.computeIfAbsent(limit(), this::newTimeout).exhausted()) {
-                LockSupport.parkNanos(POLL.toNanos());
+            boolean timeLeft = true;
+            while (timeLeft && !over.isDone()) {
+                timeLeft = timeouts.computeIfAbsent(limit(), this::newTimeout).pause(POLL);
             }
         } finally {
             over.complete(null);
