@@ -1,6 +1,5 @@
 package io.jarnetes.launcher.challenge;
 
-import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.challenge.format.Page;
 import io.jarnetes.launcher.challenge.format.Text;
@@ -222,7 +221,7 @@ public final class Attempt {
                 Files.write(steps.resolve(step), new byte[0]);
             }
         } catch (IOException e) {
-            throw new UserException("the progress can't be recorded: " + Sentence.of(e), e);
+            throw UserException.because("the progress can't be recorded", e);
         }
     }
 }

@@ -147,7 +147,7 @@ public final class ConsoleCommand extends OwnCommand {
                     CommandName.of(invocation.env()).text(),
                     new KlogLog(invocation.err(), false, 0, "console"));
         } catch (IOException | IllegalArgumentException e) {
-            throw new UserException("--token-file: " + Sentence.of(e), e);
+            throw UserException.because("--token-file", e);
         }
     }
 }

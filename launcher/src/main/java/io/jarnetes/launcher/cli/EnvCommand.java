@@ -2,7 +2,6 @@ package io.jarnetes.launcher.cli;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
-import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.challenge.files.ChallengePolicy;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
@@ -147,7 +146,7 @@ public final class EnvCommand extends OwnCommand {
             // The file is deleted when the control plane begins to stop.
             return Optional.empty();
         } catch (IOException e) {
-            throw new UserException("the variables can't be read: " + Sentence.of(e), e);
+            throw UserException.because("the variables can't be read", e);
         }
     }
 }

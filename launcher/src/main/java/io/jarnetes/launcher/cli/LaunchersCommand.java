@@ -1,7 +1,6 @@
 package io.jarnetes.launcher.cli;
 
 import io.jarnetes.base.Invocation;
-import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.install.Installation;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Platform;
@@ -44,7 +43,7 @@ public final class LaunchersCommand extends OwnCommand {
             }
             return 0;
         } catch (IOException e) {
-            throw new UserException("can't install in " + dir + ": " + Sentence.of(e), e);
+            throw UserException.because("can't install in " + dir, e);
         }
     }
 }

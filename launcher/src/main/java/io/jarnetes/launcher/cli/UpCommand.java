@@ -4,7 +4,6 @@ import io.jarnetes.base.Failure;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.ServiceManager;
 import io.jarnetes.base.flags.Flag;
-import io.jarnetes.base.output.Sentence;
 import io.jarnetes.base.output.Terminal;
 import io.jarnetes.inspect.backup.Backup;
 import io.jarnetes.launcher.UpOptions;
@@ -289,7 +288,7 @@ public final class UpCommand extends OwnCommand {
         try {
             Folders.delete(dir);
         } catch (IOException e) {
-            throw new UserException(dir + " can't be removed: " + Sentence.of(e), e);
+            throw UserException.because(dir + " can't be removed", e);
         }
         return status;
     }

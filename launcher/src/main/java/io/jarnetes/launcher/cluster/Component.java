@@ -4,7 +4,6 @@ import io.jarnetes.base.Failure;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServerTime;
-import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.directory.Logs;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
@@ -101,7 +100,7 @@ public final class Component {
         try {
             return new LastErrorStream(logs.open(name()));
         } catch (IOException e) {
-            throw new UserException("a log can't be written: " + Sentence.of(e), e);
+            throw UserException.because("a log can't be written", e);
         }
     }
 

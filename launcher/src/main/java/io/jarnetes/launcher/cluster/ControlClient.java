@@ -2,7 +2,6 @@ package io.jarnetes.launcher.cluster;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Load;
-import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
 import io.jarnetes.launcher.directory.Policy;
@@ -115,7 +114,7 @@ public final class ControlClient {
                             .formatted(dir),
                     e);
         } catch (IOException e) {
-            throw new UserException("the control plane can't be reached: " + Sentence.of(e), e);
+            throw UserException.because("the control plane can't be reached", e);
         }
     }
 }

@@ -2,7 +2,6 @@ package io.jarnetes.launcher.cluster;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.base.Load;
-import io.jarnetes.base.output.Sentence;
 import io.jarnetes.etcd.ctl.client.ClientConfig;
 import io.jarnetes.etcd.ctl.client.Security;
 import io.jarnetes.launcher.directory.Remembered;
@@ -66,7 +65,7 @@ public record EtcdAccess(ClientConfig etcd, @Nullable Path encryption) {
         try {
             return keys == null ? StoredValues.inClear() : StoredValues.decryptedBy(keys);
         } catch (IOException e) {
-            throw new UserException("--" + Manifests.ENCRYPTION + ": " + Sentence.of(e), e);
+            throw UserException.because("--" + Manifests.ENCRYPTION, e);
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.jarnetes.launcher.directory;
 
-import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.text.UserException;
@@ -74,7 +73,7 @@ public final class DataDirectory implements AutoCloseable {
         } catch (FileAlreadyExistsException e) {
             throw new UserException(dir + " is a file; --data-dir must name a directory", e);
         } catch (IOException e) {
-            throw new UserException("the data directory can't be created: " + Sentence.of(e), e);
+            throw UserException.because("the data directory can't be created", e);
         }
         try {
             Optional<DirectoryLock> lock = DirectoryLock.take(dir);
@@ -86,7 +85,7 @@ public final class DataDirectory implements AutoCloseable {
             }
             return locked(dir, lock.get(), made);
         } catch (IOException e) {
-            throw new UserException("the data directory can't be used: " + Sentence.of(e), e);
+            throw UserException.because("the data directory can't be used", e);
         }
     }
 
@@ -124,7 +123,7 @@ public final class DataDirectory implements AutoCloseable {
                                 .formatted(dir, others.get(0)));
             }
         } catch (IOException e) {
-            throw new UserException("the data directory can't be read: " + Sentence.of(e), e);
+            throw UserException.because("the data directory can't be read", e);
         }
     }
 
@@ -204,8 +203,7 @@ public final class DataDirectory implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            throw new UserException(
-                    "the files created in " + dir + " can't be deleted: " + Sentence.of(e), e);
+            throw UserException.because("the files created in " + dir + " can't be deleted", e);
         }
     }
 
@@ -246,7 +244,7 @@ public final class DataDirectory implements AutoCloseable {
         try {
             remembered.write(options, ports, host);
         } catch (IOException e) {
-            throw new UserException("the data directory can't be written: " + Sentence.of(e), e);
+            throw UserException.because("the data directory can't be written", e);
         }
     }
 
@@ -261,7 +259,7 @@ public final class DataDirectory implements AutoCloseable {
             lock.ready();
             Files.deleteIfExists(unreadyEnvFile(dir));
         } catch (IOException e) {
-            throw new UserException("the data directory can't be written: " + Sentence.of(e), e);
+            throw UserException.because("the data directory can't be written", e);
         }
     }
 
@@ -273,7 +271,7 @@ public final class DataDirectory implements AutoCloseable {
         try {
             PrivateFile.write(file, text);
         } catch (IOException e) {
-            throw new UserException(file + " can't be written: " + Sentence.of(e), e);
+            throw UserException.because(file + " can't be written", e);
         }
     }
 
@@ -289,7 +287,7 @@ public final class DataDirectory implements AutoCloseable {
             Files.deleteIfExists(unreadyEnvFile(dir));
             Files.deleteIfExists(envFile(dir));
         } catch (IOException e) {
-            throw new UserException(envFile(dir) + " can't be removed: " + Sentence.of(e), e);
+            throw UserException.because(envFile(dir) + " can't be removed", e);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.jarnetes.launcher.directory;
 
-import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
 import java.io.IOException;
@@ -112,7 +111,7 @@ public final class DirectoryLock implements AutoCloseable {
             // other for a control plane.
             return tryLock(channel, at, true) == null;
         } catch (IOException e) {
-            throw new UserException("the data directory can't be read: " + Sentence.of(e), e);
+            throw UserException.because("the data directory can't be read", e);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.jarnetes.launcher.directory;
 
-import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,7 +56,7 @@ public final class FaultFile {
         } catch (NoSuchFileException e) {
             return faults;
         } catch (IOException e) {
-            throw new UserException(dir.resolve(FILE) + " can't be read: " + Sentence.of(e), e);
+            throw UserException.because(dir.resolve(FILE) + " can't be read", e);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.jarnetes.launcher.directory;
 
-import io.jarnetes.base.output.Sentence;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.launcher.text.Command;
 import io.jarnetes.launcher.text.UserException;
@@ -172,7 +171,7 @@ public final class MemberFile {
         } catch (NoSuchFileException e) {
             return List.of();
         } catch (IOException e) {
-            throw new UserException(file + " can't be read: " + Sentence.of(e), e);
+            throw UserException.because(file + " can't be read", e);
         }
     }
 }

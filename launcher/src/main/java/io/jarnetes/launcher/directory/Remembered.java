@@ -1,6 +1,5 @@
 package io.jarnetes.launcher.directory;
 
-import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.ComponentOptions;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.WorkerOptions;
@@ -77,7 +76,7 @@ public final class Remembered {
             try (InputStream in = Files.newInputStream(file)) {
                 remembered.values.load(in);
             } catch (IOException | IllegalArgumentException e) {
-                throw new UserException(file + " can't be read: " + Sentence.of(e), e);
+                throw UserException.because(file + " can't be read", e);
             }
         }
         return remembered;

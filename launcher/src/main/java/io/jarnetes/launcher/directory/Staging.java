@@ -1,6 +1,5 @@
 package io.jarnetes.launcher.directory;
 
-import io.jarnetes.base.output.Sentence;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Folders;
@@ -77,7 +76,7 @@ public final class Staging implements AutoCloseable {
     }
 
     public static UserException unwritable(IOException e) {
-        return new UserException("the data directory can't be written: " + Sentence.of(e), e);
+        return UserException.because("the data directory can't be written", e);
     }
 
     @Override

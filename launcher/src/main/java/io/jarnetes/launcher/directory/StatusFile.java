@@ -1,7 +1,6 @@
 package io.jarnetes.launcher.directory;
 
 import io.jarnetes.base.Failure;
-import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.launcher.text.UserException;
@@ -79,7 +78,7 @@ public final class StatusFile {
                 | IllegalArgumentException
                 | IndexOutOfBoundsException
                 | DateTimeParseException e) {
-            throw new UserException(file + " can't be read: " + Sentence.of(e), e);
+            throw UserException.because(file + " can't be read", e);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.jarnetes.launcher.directory;
 
-import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +19,7 @@ public record StoppedFile(Policy policy) {
                     ? Files.readAllLines(file())
                     : List.of();
         } catch (IOException e) {
-            throw new UserException(file() + " can't be read: " + Sentence.of(e), e);
+            throw UserException.because(file() + " can't be read", e);
         }
     }
 
@@ -41,7 +40,7 @@ public record StoppedFile(Policy policy) {
         try {
             PrivateFile.writeDurably(file(), String.join("\n", names));
         } catch (IOException e) {
-            throw new UserException(file() + " can't be written: " + Sentence.of(e), e);
+            throw UserException.because(file() + " can't be written", e);
         }
     }
 }

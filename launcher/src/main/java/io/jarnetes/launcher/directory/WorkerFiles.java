@@ -1,6 +1,5 @@
 package io.jarnetes.launcher.directory;
 
-import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.pki.JoinFiles;
 import io.jarnetes.pki.PkiDirectory;
@@ -43,7 +42,7 @@ public record WorkerFiles(Path dataDir) {
                 PrivateFile.write(authenticationConfig(), AUTHENTICATION);
             }
         } catch (IOException e) {
-            throw new UserException("the data directory can't be written: " + Sentence.of(e), e);
+            throw UserException.because("the data directory can't be written", e);
         }
         new JoinFiles(join()).write(pki, server, new SecureRandom());
     }

@@ -211,7 +211,7 @@ public final class EncryptionFiles {
                         fault.get() + ": made a new key, which doesn't decrypt earlier Secrets");
             }
         } catch (IOException e) {
-            throw new UserException(usual() + " can't be replaced: " + Sentence.of(e), e);
+            throw UserException.because(usual() + " can't be replaced", e);
         }
     }
 }

@@ -86,8 +86,7 @@ public final class KeyRepair {
             }
         } catch (IOException e) {
             if (deleteLost || !all.isEmpty()) {
-                throw new UserException(
-                        "the encrypted objects can't be repaired: " + Sentence.of(e), e);
+                throw UserException.because("the encrypted objects can't be repaired", e);
             }
             // etcd may need a restart with the repaired certificates first.
             out.accept("the Secrets weren't checked: " + Sentence.of(e));

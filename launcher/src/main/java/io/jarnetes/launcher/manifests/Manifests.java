@@ -1,6 +1,5 @@
 package io.jarnetes.launcher.manifests;
 
-import io.jarnetes.base.output.Sentence;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.launcher.ComponentOptions;
 import io.jarnetes.launcher.UpOptions;
@@ -103,7 +102,7 @@ public record Manifests(Path dir) {
         } catch (NoSuchFileException | NotDirectoryException e) {
             return List.of();
         } catch (IOException e) {
-            throw new UserException(folder() + " can't be read: " + Sentence.of(e), e);
+            throw UserException.because(folder() + " can't be read", e);
         }
     }
 
@@ -261,8 +260,7 @@ public record Manifests(Path dir) {
             }
             return Files.deleteIfExists(lastHealthy(member));
         } catch (IOException e) {
-            throw new UserException(
-                    "the manifest of " + member + " can't be removed: " + Sentence.of(e), e);
+            throw UserException.because("the manifest of " + member + " can't be removed", e);
         }
     }
 
@@ -275,7 +273,7 @@ public record Manifests(Path dir) {
             Files.writeString(part, text, StandardOpenOption.WRITE, StandardOpenOption.DSYNC);
             Platform.current().rename(part, file);
         } catch (IOException e) {
-            throw new UserException(file + " can't be written: " + Sentence.of(e), e);
+            throw UserException.because(file + " can't be written", e);
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.jarnetes.launcher.network;
 
-import io.jarnetes.base.output.Sentence;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubemodel.KubeObject;
@@ -97,7 +96,7 @@ public final class ApiProbe implements AutoCloseable {
                     Files.readString(certificate),
                     Files.readString(key));
         } catch (IOException e) {
-            throw new UserException("a certificate can't be read: " + Sentence.of(e), e);
+            throw UserException.because("a certificate can't be read", e);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.jarnetes.launcher.network;
 
-import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.text.UserException;
 import io.netty.util.NetUtil;
 import java.io.IOException;
@@ -44,8 +43,7 @@ public final class Machine {
                         .forEach(address -> found.add(new Found(address, rank, each.getIndex())));
             }
         } catch (SocketException e) {
-            throw new UserException(
-                    "the addresses of this machine can't be read: " + Sentence.of(e), e);
+            throw UserException.because("the addresses of this machine can't be read", e);
         }
         return found.stream()
                 .sorted(

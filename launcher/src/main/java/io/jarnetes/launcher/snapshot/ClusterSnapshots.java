@@ -89,7 +89,7 @@ public final class ClusterSnapshots {
             SnapshotFile.write(file, backup.database(), keysFor(backup), settings, steps);
             return revision;
         } catch (IOException e) {
-            throw new UserException(file + " can't be written: " + Sentence.of(e), e);
+            throw UserException.because(file + " can't be written", e);
         }
     }
 

@@ -2,7 +2,6 @@ package io.jarnetes.launcher.snapshot;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
-import io.jarnetes.base.output.Sentence;
 import io.jarnetes.etcd.ctl.reader.Pair;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
 import io.jarnetes.inspect.backup.Backup;
@@ -117,7 +116,7 @@ public final class EncryptionKeys {
             Platform.current().syncDirectory(pki);
             return Optional.of(kept);
         } catch (IOException e) {
-            throw new UserException("the present keys can't be kept: " + Sentence.of(e), e);
+            throw UserException.because("the present keys can't be kept", e);
         }
     }
 

@@ -53,7 +53,7 @@ public final class SavedCluster implements InitialData {
             return new SavedCluster(source, backup, invocation);
         } catch (IOException e) {
             backup.close();
-            throw new UserException(source + " is damaged: " + Sentence.of(e), e);
+            throw UserException.because(source + " is damaged", e);
         } catch (RuntimeException e) {
             backup.close();
             throw e;

@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.text;
 
 import io.jarnetes.base.Failure;
+import io.jarnetes.base.output.Sentence;
 import org.jspecify.annotations.Nullable;
 
 /** An error that the caller can correct; the message is one sentence that says how. */
@@ -21,6 +22,11 @@ public final class UserException extends RuntimeException implements Failure.Sou
     public UserException(Failure failure) {
         super(failure.text());
         this.failure = failure;
+    }
+
+    /** Says what has failed, such as "a log can't be written", and after a colon why. */
+    public static UserException because(String what, Throwable cause) {
+        return new UserException(what + ": " + Sentence.of(cause), cause);
     }
 
     @Override

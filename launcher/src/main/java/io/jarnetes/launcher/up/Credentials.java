@@ -228,7 +228,7 @@ public final class Credentials {
                 Files.delete(remoteKubeconfig());
             }
         } catch (IOException e) {
-            throw new UserException(remoteKubeconfig() + " can't be removed: " + Sentence.of(e), e);
+            throw UserException.because(remoteKubeconfig() + " can't be removed", e);
         }
     }
 

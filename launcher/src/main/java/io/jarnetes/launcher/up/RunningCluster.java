@@ -235,7 +235,7 @@ public final class RunningCluster implements AutoCloseable {
         try {
             Files.createDirectories(directory.logs());
         } catch (IOException e) {
-            throw new UserException("logs can't be written: " + Sentence.of(e), e);
+            throw UserException.because("logs can't be written", e);
         }
         // Workers need several controllers to join, and a broken cluster may never end the head
         // start.

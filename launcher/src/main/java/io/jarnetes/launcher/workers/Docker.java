@@ -1,7 +1,6 @@
 package io.jarnetes.launcher.workers;
 
 import io.jarnetes.base.Failure;
-import io.jarnetes.base.output.Sentence;
 import io.jarnetes.inspect.InspectException;
 import io.jarnetes.inspect.TemporaryFolder;
 import io.jarnetes.launcher.text.UserException;
@@ -80,7 +79,7 @@ public record Docker(String program) {
             }
             return new Result(process.exitValue() == 0, end(out), end(err));
         } catch (IOException | InspectException e) {
-            throw new UserException("Docker's output can't be kept: " + Sentence.of(e), e);
+            throw UserException.because("Docker's output can't be kept", e);
         }
     }
 

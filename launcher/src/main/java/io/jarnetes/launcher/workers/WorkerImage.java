@@ -1,6 +1,5 @@
 package io.jarnetes.launcher.workers;
 
-import io.jarnetes.base.output.Sentence;
 import io.jarnetes.inspect.TemporaryFolder;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.text.UserException;
@@ -81,7 +80,7 @@ final class WorkerImage {
             return name;
         } catch (IOException | URISyntaxException e) {
             String failure = builds ? "wasn't built" : "for JARNETES_IMAGE wasn't pulled";
-            throw new UserException("the worker image " + failure + ": " + Sentence.of(e), e);
+            throw UserException.because("the worker image " + failure, e);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.jarnetes.launcher.challenge.files;
 
-import io.jarnetes.base.output.Sentence;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.DirectoryLock;
@@ -82,7 +81,7 @@ public final class ChallengeFiles {
             Files.write(built(dataDir), new byte[0]);
             Platform.current().syncDirectory(folder(dataDir));
         } catch (IOException e) {
-            throw new UserException("the data directory can't be written: " + Sentence.of(e), e);
+            throw UserException.because("the data directory can't be written", e);
         }
     }
 

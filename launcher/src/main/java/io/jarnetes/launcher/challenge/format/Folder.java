@@ -110,8 +110,7 @@ public final class Folder {
             }
             return folder;
         } catch (IOException e) {
-            throw new UserException(
-                    "cannot read the challenge in " + file + ": " + Sentence.of(e), e);
+            throw UserException.because("cannot read the challenge in " + file, e);
         }
     }
 

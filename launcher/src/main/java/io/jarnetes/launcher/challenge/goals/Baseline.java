@@ -1,7 +1,6 @@
 package io.jarnetes.launcher.challenge.goals;
 
 import io.jarnetes.base.Load;
-import io.jarnetes.base.output.Sentence;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
@@ -91,7 +90,7 @@ public final class Baseline {
             Files.createDirectories(ChallengeFiles.folder(dir));
             PrivateFile.writeDurably(file(dir), Json.bytes(saved));
         } catch (IOException e) {
-            throw new UserException(file(dir) + " can't be written: " + Sentence.of(e), e);
+            throw UserException.because(file(dir) + " can't be written", e);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.jarnetes.launcher.challenge.goals;
 
-import io.jarnetes.base.output.Sentence;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
@@ -51,7 +50,7 @@ public final class Launch {
             Files.createDirectories(file.resolveSibling(""));
             PrivateFile.write(file, Json.bytes(saved));
         } catch (IOException e) {
-            throw new UserException(file + " can't be written: " + Sentence.of(e), e);
+            throw UserException.because(file + " can't be written", e);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.jarnetes.launcher.challenge.running;
 
-import io.jarnetes.base.output.Sentence;
 import io.jarnetes.console.http.Feature;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.challenge.Attempt;
@@ -117,7 +116,7 @@ public final class RunningChallenge implements Extension {
             // The jar or Java may have moved since the last start.
             launchers.write(ChallengeFiles.programs(dir), ChallengeFiles.PROGRAMS);
         } catch (IOException e) {
-            throw new UserException("the shell's launchers can't be written: " + Sentence.of(e), e);
+            throw UserException.because("the shell's launchers can't be written", e);
         }
         if (ChallengeFiles.isBuilt(dir)) {
             stage.components().ready();

@@ -2,7 +2,6 @@ package io.jarnetes.launcher.challenge.session;
 
 import io.jarnetes.base.Failure;
 import io.jarnetes.base.Invocation;
-import io.jarnetes.base.output.Sentence;
 import io.jarnetes.console.lessons.Language;
 import io.jarnetes.launcher.challenge.Attempt;
 import io.jarnetes.launcher.challenge.Challenge;
@@ -95,7 +94,7 @@ public final class Session {
                 launch(anyPorts);
             }
         } catch (IOException e) {
-            throw new UserException(dir + " can't be used: " + Sentence.of(e), e);
+            throw UserException.because(dir + " can't be used", e);
         }
     }
 

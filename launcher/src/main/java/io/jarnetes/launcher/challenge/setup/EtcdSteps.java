@@ -8,6 +8,7 @@ import io.jarnetes.etcd.server.probe.MemberProbe;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.challenge.format.Entry;
 import io.jarnetes.launcher.cluster.CommandLines;
+import io.jarnetes.launcher.cluster.EtcdAccess;
 import io.jarnetes.launcher.cluster.Subprogram;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.observe.UpstreamTexts.EtcdError;
@@ -16,7 +17,6 @@ import io.jarnetes.pki.PkiDirectory;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -130,10 +130,9 @@ final class EtcdSteps {
                             "--endpoints=" + run.etcd().leader().member().clientUrl(),
                             "--dial-timeout=" + Load.stretch(Waits.LIMIT).toSeconds() + "s",
                             "--cacert=" + pki.certificate("etcd/ca"),
-                            "--cert=" + pki.certificate("etcd/healthcheck-client"),
-                            "--key=" + pki.key("etcd/healthcheck-client"));
-            PrintStream silent =
-                    new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+                            "--cert=" + pki.certificate(EtcdAccess.CLIENT),
+                            "--key=" + pki.key(EtcdAccess.CLIENT));
+            PrintStream silent = new PrintStream(OutputStream.nullOutputStream());
             Subprogram.run(
                     new EtcdctlProgram(InputStream.nullInputStream())::run,
                     new Invocation(args, Map.of(), silent, silent, run.stage().stop()),
