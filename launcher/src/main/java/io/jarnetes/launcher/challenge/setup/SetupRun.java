@@ -11,6 +11,7 @@ import io.jarnetes.launcher.directory.MemberSlot;
 import io.jarnetes.launcher.network.ApiProbe;
 import io.jarnetes.launcher.observe.Observer;
 import io.jarnetes.launcher.observe.UpstreamTexts;
+import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.launcher.timeout.ProgressTimeout;
 import java.util.HashMap;
 import java.util.List;
@@ -61,10 +62,7 @@ final class SetupRun implements AutoCloseable {
 
     /** Sends requests as the administrator, and repeats them after temporary errors. */
     <T> T call(Function<ApiClient, T> requests) {
-        if (api == null) {
-            api = Observer.of(stage.dir(), Load.stretch(Waits.LIMIT));
-        }
-        ApiClient open = api.api().client();
+        ApiClient open = connect();
         etcd.expectWrites();
         ProgressTimeout timeout = new ProgressTimeout(Waits.LIMIT);
         while (true) {
@@ -78,6 +76,17 @@ final class SetupRun implements AutoCloseable {
                     throw e;
                 }
             }
+        }
+    }
+
+    private ApiClient connect() {
+        if (api == null) {
+            api = Observer.of(stage.dir(), Load.stretch(Waits.LIMIT));
+        }
+        try {
+            return api.api().client();
+        } catch (UserException e) {
+            throw UserException.because("the administrator can't connect", e);
         }
     }
 
