@@ -36,13 +36,18 @@ public record StartOutcome(State state, Failure.Kind kind, long errorsFrom) {
         if (!Detached.isThisProcess()) {
             return;
         }
-        Path file = DataDirectory.logs(dir).resolve(System.getProperty(Detached.PROPERTY));
+        Path file = file(dir);
         try {
             long from = state == State.FAILING ? Files.size(Detached.log(dir)) : Long.MAX_VALUE;
             new StartOutcome(state, kind, Math.min(from, read(file).errorsFrom)).write(file);
         } catch (IOException e) {
             // The first process has returned, and deleted the file.
         }
+    }
+
+    /** Only for the second process, which must not delete this file. */
+    public static Path file(Path dir) {
+        return DataDirectory.logs(dir).resolve(System.getProperty(Detached.PROPERTY));
     }
 
     void write(Path file) throws IOException {

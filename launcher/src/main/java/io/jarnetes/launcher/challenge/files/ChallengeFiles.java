@@ -8,6 +8,8 @@ import io.jarnetes.launcher.directory.Logs;
 import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.up.Detached;
+import io.jarnetes.launcher.up.StartOutcome;
 import io.jarnetes.os.Folders;
 import io.jarnetes.os.Platform;
 import java.io.File;
@@ -181,6 +183,9 @@ public final class ChallengeFiles {
                                     dataDir.resolve(LockHolder.FILE),
                                     DataDirectory.snapshots(dataDir),
                                     new Logs(DataDirectory.logs(dataDir)).file("up")));
+            if (Detached.isThisProcess()) {
+                kept.add(StartOutcome.file(dataDir));
+            }
             // One of the launchers may be running this reset.
             for (String program : PROGRAMS) {
                 kept.add(programs(dataDir).resolve(program));
