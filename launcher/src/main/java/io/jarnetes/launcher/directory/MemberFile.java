@@ -113,7 +113,7 @@ public final class MemberFile {
                                 fields.get(0),
                                 Boolean.parseBoolean(fields.get(1)),
                                 fields.get(2),
-                                commands(fields.subList(3, fields.size()))))
+                                commands(fields)))
                 .map(advice -> advice.clearing(dir.resolve(advice.name())))
                 .toList();
     }
@@ -149,15 +149,15 @@ public final class MemberFile {
                 .collect(Collectors.joining("\t"));
     }
 
-    /** None if they can't be read, as those that earlier releases have stored as text. */
+    /** Earlier releases have stored text. Then a start is advised, whose error has the rest. */
     private static List<Command> commands(List<String> fields) {
         List<Command> commands = new ArrayList<>();
-        for (String field : fields) {
+        for (String field : fields.subList(3, fields.size())) {
             List<String> words = new ArrayList<>(List.of(field.split(BETWEEN_WORDS, -1)));
             try {
                 commands.add(new Command(Command.Program.valueOf(words.removeFirst()), words));
             } catch (IllegalArgumentException e) {
-                return List.of();
+                return List.of(Command.jarnetes("member", "start", fields.getFirst()));
             }
         }
         return commands;

@@ -1,6 +1,5 @@
 package io.jarnetes.launcher.observe;
 
-import io.jarnetes.etcd.ctl.etcdctl.MemberReader.Status;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.objects.Node;
 import io.jarnetes.launcher.UpOptions;
@@ -52,14 +51,13 @@ public record HealthCheck(Observer observer) {
 
     private ComponentHealth member(ObservedMember member) {
         String url = member.member().clientUrl();
-        Status status = member.status().orElse(null);
-        if (status == null) {
+        if (!member.answers()) {
             String detail = member.contact().late() ? ApiProbe.noAnswerIn(observer.limit()) : "";
             return ComponentHealth.of(member.name(), member.health(), detail, url);
         }
-        boolean leads = status.leader() == status.id();
+        Boolean leads = member.status().map(own -> own.leader() == own.id()).orElse(null);
         return new ComponentHealth(
-                member.name(), member.health(), "", leads, status.version(), url);
+                member.name(), member.health(), "", leads, member.version(), url);
     }
 
     private ComponentHealth apiserver() {

@@ -137,7 +137,16 @@ public record ObservedMember(Observer observer, CommandLines.Member member) {
         return health(contactAgain(), this::quorumReadAgain);
     }
 
-    private static Health health(Contact contact, Supplier<EtcdError> read) {
+    String version() {
+        return status().map(Status::version)
+                .orElseGet(() ->
+                        page("/version").json().path("etcdserver").asString(ComponentHealth.NONE));
+    }
+
+    private Health health(Contact contact, Supplier<EtcdError> read) {
+        if (contact.reach() == Health.OK && contact.status().isEmpty()) {
+            return UpstreamTexts.health(page("/health"));
+        }
         List<Alarm> alarms = alarms(contact);
         return alarms.isEmpty() ? healthWithoutAlarms(contact, read) : alarms.getFirst().kind();
     }
@@ -235,7 +244,7 @@ public record ObservedMember(Observer observer, CommandLines.Member member) {
         }
     }
 
-    /** For the two facts that no call tells. These pages need no user. */
+    /** For what no call tells, or none without a certificate. These pages need no user. */
     private Answer page(String path) {
         PkiDirectory pki = observer.options().insecureEtcd() ? null : observer.pki();
         try (ApiProbe http = ApiProbe.member(member.clientUrl(), pki, observer.limit())) {

@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.observe;
 
 import io.jarnetes.etcd.ctl.client.ClientException;
+import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.launcher.network.Answer;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,7 @@ public final class UpstreamTexts {
         QUOTA("(?:exceeded|failed) quota: ([^,:]+)"),
         AUTHORIZATION("User \"([^\"]*)\" cannot \\w+ resource"),
         MISSING_ACCOUNT("error looking up service account ([^:]*)"),
-        MISSING_NAMESPACE("namespaces \"([^\"]*)\" not found"),
+        MISSING_NAMESPACE("namespaces \"(default)\" not found"),
         OTHER("()");
 
         private final String pattern;
@@ -142,6 +143,16 @@ public final class UpstreamTexts {
             }
         }
         return alarms;
+    }
+
+    /** Reads a member's answer to {@code /health}. */
+    static Health health(Answer page) {
+        return switch (Trees.text(page.json(), "reason")) {
+            case "ALARM NOSPACE" -> Health.NOSPACE;
+            case "ALARM CORRUPT" -> Health.CORRUPT;
+            case "RAFT NO LEADER" -> Health.NO_LEADER;
+            default -> page.ok() ? Health.OK : Health.READS_FAIL;
+        };
     }
 
     /** The quota in a member's metrics; 0 if there is none. */

@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.status;
 
+import io.jarnetes.base.Failure;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.launcher.directory.MemberList;
@@ -12,11 +13,14 @@ import io.jarnetes.launcher.text.Command.Program;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Finds manifests that are missing or invalid, and edits that have broken a component. */
 record ManifestCheck(Evidence seen, Findings found) {
 
     private static final String API_SERVER = "kube-apiserver";
+    private static final Set<Failure.Kind> OF_SETTINGS =
+            Set.of(Failure.Kind.FLAG, Failure.Kind.PORT_IN_USE, Failure.Kind.OTHER);
     private static final String NO_PODS = "no Pods are created or scheduled";
 
     /**
@@ -109,7 +113,9 @@ record ManifestCheck(Evidence seen, Findings found) {
         }
         String afterEdit = afterEdit(manifest);
         // A component in a crash loop is briefly RUNNING, so also check its last error.
-        if ((!seen.runs(name) || seen.failure(name).isPresent()) && !seen.isVictim(name)) {
+        boolean refused =
+                seen.failure(name).isPresent() && OF_SETTINGS.contains(seen.failureKind(name));
+        if ((!seen.runs(name) || refused) && !seen.isVictim(name)) {
             add(name, name + " fails" + afterEdit + ": " + seen.lastError(name), true);
 
         } else if (!hasOtherCause(name, manifest)) {

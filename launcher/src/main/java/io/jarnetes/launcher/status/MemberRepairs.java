@@ -172,7 +172,7 @@ record MemberRepairs(Evidence seen) {
         List<String> effects = new ArrayList<>();
         effects.add("the member still serves its old data, but loses it when it stops");
         effects.add("the commands below keep that data, except for writes between them");
-        if (MemberData.exists(folder)) {
+        if (seen.etcd().hasWal(member)) {
             effects.add(
                     "to use the folder's new data instead, run only `%s`"
                             .formatted(seen.prompt().line(Cures.restore(folder.toString()))));

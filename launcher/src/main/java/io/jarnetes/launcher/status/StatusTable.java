@@ -98,7 +98,7 @@ public final class StatusTable {
     /** Marks the members that call themselves healthy, although they aren't one cluster. */
     void split() {
         rows.replaceAll(row ->
-                MemberSlot.isName(row.name()) && row.leads() != null
+                MemberSlot.isName(row.name()) && !row.version().equals(ComponentHealth.NONE)
                         ? new ComponentHealth(
                                 row.name(),
                                 Health.SPLIT,
