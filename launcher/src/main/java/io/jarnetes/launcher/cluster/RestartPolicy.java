@@ -1,10 +1,12 @@
 package io.jarnetes.launcher.cluster;
 
 import io.jarnetes.base.Failure;
+import io.jarnetes.base.Failure.Kind;
 import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.directory.MemberSlot;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /** Decides what becomes of a component that has ended by itself. */
@@ -24,9 +26,8 @@ public final class RestartPolicy {
         if (options.components().args(program).isEmpty()) {
             return false;
         }
-        if (failure.kind() != Failure.Kind.OTHER) {
-            return failure.kind() == Failure.Kind.FLAG
-                    || failure.kind() == Failure.Kind.PORT_IN_USE;
+        if (failure.kind() != Kind.OTHER) {
+            return Set.of(Kind.FLAG, Kind.FLAG_VALUE, Kind.PORT_IN_USE).contains(failure.kind());
         }
         String file = failure.subject();
         if (file.isEmpty()) {
@@ -41,14 +42,13 @@ public final class RestartPolicy {
      * @param retries whether a component that refuses its flags, files or ports may do better
      *     later: it has accepted them before, or a person can repair them
      */
-    static State next(Failure.Kind kind, BooleanSupplier retries) {
+    static State next(Kind kind, BooleanSupplier retries) {
         return switch (kind) {
             case REMOVED -> State.REMOVED;
             case DISK_UNWRITABLE, DATA_DAMAGED -> State.FAILED;
             // It had accepted its flags, files and ports, and failed later.
             case CRASH, DATA_VANISHED, NO_ANSWER, REFUSED_BY_ETCD -> State.WAITING;
-            case OTHER, FLAG, PORT_IN_USE, DATA_INACCESSIBLE, DATA_MISSING, SPLIT, CANNOT_JOIN ->
-                    retries.getAsBoolean() ? State.WAITING : State.FAILED;
+            default -> retries.getAsBoolean() ? State.WAITING : State.FAILED;
         };
     }
 }

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,7 +43,7 @@ class ReportedFailureTest {
         CommandLines.Line line = new CommandLines.Line("one", program.name(), List.of(args));
         Component component = Component.start(line, program, dir, new ServerTime());
         assertThat(component.ended().join()).isNotZero();
-        if (component.failure().kind() != Kind.FLAG) {
+        if (!Set.of(Kind.FLAG, Kind.FLAG_VALUE).contains(component.failure().kind())) {
             assertThat(component.failure().text()).isEqualTo(component.lastLoggedError());
         }
         return component.failure();
@@ -103,6 +104,12 @@ class ReportedFailureTest {
             String flag = "--listen-" + side + "-urls=http://127.0.0.1:" + taken.getLocalPort();
             assertThat(etcd("corruption-lab", flag).kind()).isEqualTo(Kind.PORT_IN_USE);
         }
+    }
+
+    @Test
+    void aBadValueIsNoUnknownFlag() {
+        assertThat(failure(new KubeScheduler(), "--v=unknown flag").kind())
+                .isEqualTo(Kind.FLAG_VALUE);
     }
 
     @Test

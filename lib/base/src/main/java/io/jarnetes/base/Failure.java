@@ -22,7 +22,9 @@ public record Failure(Kind kind, String subject, String cause, String cure)
     public enum Kind {
         /** Nothing more is known, so it never justifies a repair that loses data. */
         OTHER,
+        /** The program has no such flag. */
         FLAG,
+        FLAG_VALUE,
         PORT_IN_USE,
         /** The disk is full or read-only. */
         DISK_UNWRITABLE,
@@ -87,7 +89,8 @@ public record Failure(Kind kind, String subject, String cause, String cure)
             if (each instanceof Source source && source.failure() instanceof Failure known) {
                 return known.worded(text);
             } else if (each instanceof FlagException e) {
-                return new Failure(Kind.FLAG, e.flag(), text, "");
+                boolean unknown = e.kind() == FlagException.Kind.UNKNOWN_FLAG;
+                return new Failure(unknown ? Kind.FLAG : Kind.FLAG_VALUE, e.flag(), text, "");
             } else if (each instanceof FileSystemException e) {
                 file = Objects.requireNonNullElse(e.getFile(), "");
             }

@@ -30,11 +30,10 @@ public final class EtcdctlV2 {
     }
 
     private static boolean isRun(Tool tool, List<String> words, Map<String, String> env) {
-        String problem = ChildExit.run(tool, words, env).problem();
-        if (problem.startsWith("exec: ")) {
-            tool.err().println(problem);
-            return false;
+        ChildExit exit = ChildExit.run(tool, words, env);
+        if (!exit.found()) {
+            tool.err().println(exit.problem());
         }
-        return true;
+        return exit.found();
     }
 }

@@ -1,21 +1,23 @@
 package io.jarnetes.launcher.challenge.setup;
 
 import io.jarnetes.apiserver.server.KubeApiserver;
+import io.jarnetes.base.Failure;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
+import io.jarnetes.base.ServerTime;
 import io.jarnetes.controllermanager.KubeControllerManager;
 import io.jarnetes.etcd.server.program.EtcdProgram;
 import io.jarnetes.launcher.challenge.format.Entry;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.scheduler.KubeScheduler;
-import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
@@ -209,8 +211,9 @@ record FlagRules(String program) {
                     case "kube-scheduler" -> new KubeScheduler();
                     default -> new KubeControllerManager();
                 };
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
+        List<Failure> failures = new ArrayList<>();
+        PrintStream out =
+                new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
         try {
             parser.run(
                     new Invocation(
@@ -218,16 +221,15 @@ record FlagRules(String program) {
                             Map.of(),
                             out,
                             out,
-                            CompletableFuture.completedFuture(null)));
+                            CompletableFuture.completedFuture(null),
+                            new ServerTime(),
+                            _ -> {},
+                            failures::add));
         } catch (Exception e) {
             throw new IllegalStateException(program + " has failed to parse its flags", e);
         }
-        return bytes.toString(StandardCharsets.UTF_8)
-                .lines()
-                .anyMatch(
-                        Set.of(
-                                        "Error: unknown flag: --" + name,
-                                        "flag provided but not defined: -" + name)
-                                ::contains);
+        return failures.stream()
+                .anyMatch(why ->
+                        why.kind() == Failure.Kind.FLAG && why.subject().equals("--" + name));
     }
 }

@@ -14,9 +14,13 @@ import java.util.Map;
  * @param status the program's exit status
  * @param problem Go's text for a failure; empty for none
  */
-public record ChildExit(int status, String problem) {
+public record ChildExit(int status, String problem, boolean found) {
     /** Set by our launchers if they replace LC_ALL: "=" and its value, or empty if it had none. */
     private static final String CALLERS_LOCALE = "JARNETES_CALLERS_LC_ALL";
+
+    ChildExit(int status, String problem) {
+        this(status, problem, true);
+    }
 
     /**
      * Runs a program until it ends. It writes to this program's output.
@@ -75,6 +79,8 @@ public record ChildExit(int status, String problem) {
 
     static ChildExit notFound(String program) {
         return new ChildExit(
-                1, "exec: " + GoQuote.ofBytes(program) + ": executable file not found in $PATH");
+                1,
+                "exec: " + GoQuote.ofBytes(program) + ": executable file not found in $PATH",
+                false);
     }
 }
