@@ -20,7 +20,11 @@ record ManifestCheck(Evidence seen, Findings found) {
 
     private static final String API_SERVER = "kube-apiserver";
     private static final Set<Failure.Kind> OF_SETTINGS =
-            Set.of(Failure.Kind.FLAG, Failure.Kind.PORT_IN_USE, Failure.Kind.OTHER);
+            Set.of(
+                    Failure.Kind.FLAG,
+                    Failure.Kind.FLAG_VALUE,
+                    Failure.Kind.PORT_IN_USE,
+                    Failure.Kind.OTHER);
     private static final String NO_PODS = "no Pods are created or scheduled";
 
     /**

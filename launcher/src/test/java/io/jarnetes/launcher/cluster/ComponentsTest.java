@@ -160,6 +160,8 @@ class ComponentsTest {
         "etcd-1, OTHER, pki/ca.crt, false, false",
         "etcd-1, DATA_DAMAGED, , false, false",
         "etcd-1, DATA_INACCESSIBLE, , false, false",
+        "etcd-1, FLAG_VALUE, , true, true",
+        "etcd-1, REFUSED_BY_ETCD, , false, false",
         "etcd-1, CANNOT_JOIN, , false, false",
         "kube-scheduler, FLAG, , false, false"
     })

@@ -39,9 +39,9 @@ public record Failure(Kind kind, String subject, String cause, String cure)
         /** etcd's cluster doesn't take this member, or can't be asked. */
         CANNOT_JOIN,
         REMOVED,
-        /** Another component was unavailable: etcd was silent, or a Lease couldn't be renewed. */
+        /** Another component was unavailable: etcd can't be reached, or a Lease was lost. */
         NO_ANSWER,
-        /** etcd refuses the API server, or their TLS handshake fails. */
+        /** etcd answers, but refuses the API server's requests. */
         REFUSED_BY_ETCD,
         /** Any other error after a successful start. */
         CRASH;

@@ -92,9 +92,9 @@ final class EtcdStart {
                                             timeout.waited().toSeconds(),
                                             e.getMessage());
                     Failure.Kind kind =
-                            obstacle == Obstacle.SILENCE
-                                    ? Failure.Kind.NO_ANSWER
-                                    : Failure.Kind.REFUSED_BY_ETCD;
+                            obstacle == Obstacle.REFUSAL
+                                    ? Failure.Kind.REFUSED_BY_ETCD
+                                    : Failure.Kind.NO_ANSWER;
                     throw new StartException(new Failure(kind, text), e);
                 }
                 String warning = "Waiting for etcd, " + obstacle.warning;
