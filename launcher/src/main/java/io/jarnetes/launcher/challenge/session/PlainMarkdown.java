@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.commonmark.node.Code;
-import org.commonmark.node.Emphasis;
+import org.commonmark.node.Delimited;
 import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.Heading;
 import org.commonmark.node.Link;
@@ -84,20 +84,24 @@ record PlainMarkdown(CommandName program, int width) {
                 .collect(Collectors.joining());
     }
 
+    /** Other markup stays as it is written, because a terminal shows it well enough. */
     private String plain(Node node, String line) {
+        String written =
+                node.getSourceSpans().stream()
+                        .map(span ->
+                                line.substring(
+                                        span.getInputIndex(),
+                                        span.getInputIndex() + span.getLength()))
+                        .collect(Collectors.joining());
         return switch (node) {
             case Code code -> "`" + program.inCode(code.getLiteral()) + "`";
-            case Link link -> inside(link, line) + " (" + link.getDestination() + ")";
-            case Emphasis marks ->
-                    marks.getOpeningDelimiter() + inside(marks, line) + marks.getClosingDelimiter();
-            case Paragraph _, Heading _, StrongEmphasis _ -> inside(node, line);
-            default ->
-                    node.getSourceSpans().stream()
-                            .map(span ->
-                                    line.substring(
-                                            span.getInputIndex(),
-                                            span.getInputIndex() + span.getLength()))
-                            .collect(Collectors.joining());
+            case Link link when written.startsWith("[") ->
+                    inside(link, line) + " (" + link.getDestination() + ")";
+            case StrongEmphasis _ when written.startsWith("**") -> inside(node, line);
+            case Delimited marks ->
+                    marks.getOpeningDelimiter() + inside(node, line) + marks.getClosingDelimiter();
+            case Paragraph _, Heading _ -> inside(node, line);
+            default -> written;
         };
     }
 

@@ -48,6 +48,12 @@ class ScreenTest {
     }
 
     @Test
+    void otherMarkupStaysAsWritten() {
+        String text = "- <https://x> <host:port> __init__ *a* \\* &lt; <b>\n    > b\n---\n[a]: b";
+        assertThat(new PlainMarkdown(new CommandName("run"), 80).render(text)).isEqualTo(text);
+    }
+
+    @Test
     void theShellsLocaleWinsOverTheSystemsAndTheLaunchers() {
         assertThat(Screen.languageOf(Map.of(), Locale.TAIWAN)).isEqualTo(Language.CHINESE);
         assertThat(Screen.languageOf(Map.of("LC_ALL", "C", "LANG", "zh_TW"), Locale.TAIWAN))
