@@ -47,8 +47,11 @@ public final class LeaderLease {
         if (firstRenewal == null) {
             firstRenewal = lease.renewTime();
         }
-        // A holder gives up after two thirds of the duration.
-        long seconds = lease.durationSeconds() * 2L / 3;
+        // A holder gives up after two thirds of the duration. A known start rules out such a run.
+        long seconds =
+                since.equals(Instant.EPOCH)
+                        ? lease.durationSeconds() * 2L / 3
+                        : lease.durationSeconds();
         Instant lately = now.minusSeconds(seconds);
         // The start is in the future if the clock was put back.
         Instant from = since.isAfter(lately) && !since.isAfter(now) ? since : lately;

@@ -195,7 +195,17 @@ public record ObservedMember(Observer observer, CommandLines.Member member) {
     /** 0 if it isn't known. etcd 3.5 has it only in its metrics. */
     public long quotaBytes() {
         long quota = status().map(Status::quotaBytes).orElse(0L);
-        return quota != 0 || !answers() ? quota : UpstreamTexts.quota(page("/metrics").text());
+        return quota != 0 || !answers() ? quota : metric("etcd_server_quota_backend_bytes");
+    }
+
+    /** 0 if it isn't known. */
+    public long databaseBytes() {
+        return status().map(Status::databaseBytes)
+                .orElseGet(() -> metric("etcd_mvcc_db_total_size_in_bytes"));
+    }
+
+    private long metric(String name) {
+        return UpstreamTexts.metric(page("/metrics").text(), name);
     }
 
     /** etcd's error if its authentication keeps the API server from its objects. */

@@ -18,6 +18,9 @@ public final class UpstreamTexts {
     private static final String WRAPPING =
             "(?:Internal error occurred: |[\\w.-]+(?: \"[^\"]*\")? is (?:forbidden|invalid): (?:: )?)*";
 
+    /** The error of a policy's expression, or of a webhook's match condition. */
+    private static final String FAILED_EXPRESSION = "[^']*expression '.*' resulted in error: .*";
+
     public enum EtcdError {
         NONE,
         DENIED,
@@ -94,16 +97,19 @@ public final class UpstreamTexts {
     public static boolean isDecision(Answer refused) {
         Refusal refusal = refusal(refused.text());
         return switch (refusal.by()) {
-            case WEBHOOK, ODD_WEBHOOK -> true;
+            case WEBHOOK -> true;
             case VALIDATING_POLICY, MUTATING_POLICY ->
                     !refused.text()
                             .split(" denied request", 2)[1]
                             .matches(
-                                    "(?s): (failed to configure (policy|binding)|[^']*expression '.*' resulted in error): .*");
-            case MISSING_ACCOUNT -> false;
+                                    "(?s): (failed to configure (policy|binding): .*|"
+                                            + FAILED_EXPRESSION
+                                            + ")");
+            case MISSING_ACCOUNT, ODD_WEBHOOK -> false;
             default ->
                     refused.code() == 403
                             && !isTemporary(refused.text())
+                            && !refused.text().matches("(?s)" + WRAPPING + FAILED_EXPRESSION)
                             && !refused.json()
                                     .findValuesAsString("reason")
                                     .contains("NamespaceTerminating");
@@ -155,11 +161,9 @@ public final class UpstreamTexts {
         };
     }
 
-    /** The quota in a member's metrics; 0 if there is none. */
-    static long quota(String metrics) {
-        Matcher line =
-                Pattern.compile("(?m)^etcd_server_quota_backend_bytes ([-+.\\deE]+)$")
-                        .matcher(metrics);
+    /** The value of a metric without labels; 0 if there is none. */
+    static long metric(String metrics, String name) {
+        Matcher line = Pattern.compile("(?m)^" + name + " ([-+.\\deE]+)$").matcher(metrics);
         return line.find() ? (long) Double.parseDouble(line.group(1)) : 0;
     }
 }

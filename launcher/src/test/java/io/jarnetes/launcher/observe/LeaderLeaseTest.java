@@ -40,6 +40,13 @@ class LeaderLeaseTest {
     }
 
     @Test
+    void afterAKnownStartTheWholeDurationCounts() {
+        Instant start = Instant.ofEpochSecond(1);
+        assertThat(new LeaderLease("we").isRenewed(lease("we", 95), start, NOW, false)).isTrue();
+        assertThat(new LeaderLease("we").isRenewed(lease("we", 94), start, NOW, false)).isFalse();
+    }
+
+    @Test
     void anotherTimeCountsOnceItChanges() {
         for (int second : List.of(50, 102, 111, 7200)) {
             LeaderLease watched = new LeaderLease("we");

@@ -26,6 +26,8 @@ class RefusedWriteTest {
                     accident  | 403 | pods "a" is forbidden: error looking up service account shop/gone: serviceaccount "gone" not found
                     temporary | 403 | pods "a" is forbidden: error looking up service account shop/default: serviceaccount "default" not found
                     temporary | 403 | pods "a" is forbidden: status unknown for quota: small, resources: pods
+                    accident  | 403 | pods "a" is forbidden: expression 'object.x' resulted in error: no such key: x
+                    accident  | 400 | admission webhook "w" does not support dry run
                     temporary | 500 | etcdserver: leader changed
                     """)
     void aRefusalIsReadFromItsBeginning(String meaning, int code, String message) {

@@ -76,7 +76,7 @@ final class Certificates {
         } else {
             components = EtcdMember.all(cluster).stream().map(EtcdMember::name).toList();
             components.forEach(member -> requirePair(cluster, member, use, trusted));
-            EtcdMember.all(cluster).forEach(EtcdMember::status);
+            EtcdMember.all(cluster).forEach(EtcdMember::requireAnswer);
         }
         components.forEach(component -> RunningCheck.requireManifest(cluster, component));
     }

@@ -6,6 +6,7 @@ import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.launcher.challenge.format.Entry;
 import io.jarnetes.launcher.observe.Conflict;
+import io.jarnetes.launcher.observe.Health;
 import io.jarnetes.launcher.observe.UpstreamTexts;
 import io.jarnetes.launcher.observe.UpstreamTexts.EtcdError;
 import java.nio.charset.StandardCharsets;
@@ -31,11 +32,16 @@ final class EtcdChecks {
 
     private static void etcdTakesWrites(Inspection cluster) {
         EtcdMember current = EtcdMember.requireQuorum(cluster);
-        Shortfall.NO_WRITES.failUnless(current.seen().alarms().isEmpty());
+        // Ask again: before its linearizable read, the member may not have known of an alarm.
+        Health health = current.seen().healthNow();
+        Shortfall.NO_WRITES.failUnless(!health.isAlarm());
+        if (!health.isHealthy()) {
+            throw Shortfall.SILENT.unknown(current.name());
+        }
         for (EtcdMember each : EtcdMember.answering(cluster)) {
             long quota = each.seen().quotaBytes();
             Shortfall.NEARLY_FULL.failUnless(
-                    quota <= 0 || (double) each.status().databaseBytes() < FULL * (double) quota,
+                    quota <= 0 || (double) each.databaseBytes() < FULL * (double) quota,
                     each.name());
         }
         // A dry run only reads etcd. These come last: without room, they would raise NOSPACE.
@@ -126,7 +132,7 @@ final class EtcdChecks {
                         EtcdMember.all(cluster).stream()
                                 .<Rule>map(each ->
                                         _ -> {
-                                            long bytes = each.status().databaseBytes();
+                                            long bytes = each.databaseBytes();
                                             Shortfall.DATABASE.failUnless(
                                                     bounds.contains(bytes), each.name(), bytes);
                                         })

@@ -65,28 +65,45 @@ record EtcdMember(Inspection cluster, ObservedMember seen) {
     }
 
     private boolean answers() {
-        return cluster.failure(_ -> status()).isEmpty();
+        return cluster.failure(_ -> requireAnswer()).isEmpty();
     }
 
     private boolean isCurrentVoter() {
-        return cluster.failure(_ -> requireCurrent()).isEmpty() && !status().learner();
+        return !cluster.pki.lines().isLearner(name())
+                && cluster.failure(_ -> requireCurrent()).isEmpty();
     }
 
-    MemberReader.Status status() {
+    void requireAnswer() {
         Unmet silent = Shortfall.SILENT.unknown(name());
         if (!cluster.runs(name())) {
             throw silent;
         }
         // Unusable certificates are another reason than silence.
         var _ = seen.reader();
-        return cluster.promptly(name(), silent, seen::status).orElseThrow(() -> silent);
+        if (!cluster.promptly(name(), silent, seen::answers)) {
+            throw silent;
+        }
+    }
+
+    /** etcd refuses this if its authentication is on, and it ignores certificates. */
+    MemberReader.Status status() {
+        return seen.status().orElseThrow(() -> Shortfall.UNREADABLE.unknown("etcd"));
+    }
+
+    long databaseBytes() {
+        requireAnswer();
+        long bytes = seen.databaseBytes();
+        if (bytes == 0) {
+            throw Shortfall.SILENT.unknown(name());
+        }
+        return bytes;
     }
 
     void requireCurrent() {
+        requireAnswer();
         Unmet silent = Shortfall.SILENT.unknown(name());
         Shortfall.LEADERLESS.failUnless(
-                status().leader() != 0
-                        && cluster.majorityRuns()
+                cluster.majorityRuns()
                         && cluster.promptly(name() + " reads", silent, seen::isCurrent),
                 name());
     }
