@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.launcher.Commands;
+import io.jarnetes.launcher.challenge.Attempt;
+import io.jarnetes.launcher.challenge.Challenge;
 import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.challenge.format.Entry;
 import io.jarnetes.launcher.challenge.format.Folder;
@@ -15,14 +17,9 @@ import io.jarnetes.launcher.challenge.goals.Baseline;
 import io.jarnetes.launcher.challenge.goals.Checks;
 import io.jarnetes.launcher.challenge.goals.Goals;
 import io.jarnetes.launcher.challenge.goals.Kinds;
-import io.jarnetes.launcher.challenge.goals.Launch;
 import io.jarnetes.launcher.challenge.goals.Outcome;
 import io.jarnetes.launcher.cli.Programs;
-import io.jarnetes.launcher.cluster.CommandLines;
-import io.jarnetes.launcher.keys.ClusterPki;
-import io.jarnetes.launcher.manifests.Manifests;
 import io.jarnetes.launcher.observe.Observer;
-import io.jarnetes.pki.Profiles;
 import io.jarnetes.tests.support.Checkout;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Jar;
@@ -42,6 +39,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -83,17 +81,15 @@ class ChecksTest {
     @BeforeAll
     void start(@TempDir Path home) throws IOException {
         dir = home.toRealPath().resolve("jarnetes-data");
-        up =
-                Jar.start(
-                        home,
-                        List.of(
-                                "up",
-                                "--ephemeral-ports",
-                                "--static-pods",
-                                "--nodes=2",
-                                "--etcd-arg=quota-backend-bytes=8000000"));
+        installChallenge();
+        up = Jar.start(home, List.of("up", "--ephemeral-ports"));
         up.awaitOutput("\nready in ");
-        tools = Tools.ofEnv(Files.readString(dir.resolve("jarnetes.env")));
+        // The test keeps its own PATH, which has upstream's programs.
+        tools =
+                Tools.ofEnv(
+                        Files.readAllLines(dir.resolve("jarnetes.env")).stream()
+                                .filter(line -> line.matches("export (?!PATH)\\w+=.*"))
+                                .collect(Collectors.joining("\n")));
         baseline = Baseline.begin(dir, goals);
         Folder objects =
                 folder(
@@ -119,24 +115,31 @@ class ChecksTest {
             }
         }
         baseline.finish();
-        becomeChallenge();
     }
 
     /** In a challenge, {@code up} replaces no key, and records how it starts each component. */
-    private void becomeChallenge() throws IOException {
-        ClusterPki pki = ClusterPki.ofLastStart(dir);
-        Eventually.until("the last key", () -> pki.directory().suitsEveryClient(Profiles.admin()));
-        Manifests manifests = new Manifests(dir);
-        for (CommandLines.Line line : pki.lines().all()) {
-            Launch.record(
-                    dir,
-                    manifests
-                            .find(line.component())
-                            .map(manifests::args)
-                            .map(line::with)
-                            .orElse(line));
-        }
-        Files.createFile(ChallengeFiles.definition(dir));
+    private void installChallenge() throws IOException {
+        String definition =
+                """
+                topic: test
+                level: 1
+                cluster: {flags: {etcd: {quota-backend-bytes: 8000000}}}
+                setup: []
+                goals: [{text: It works., checks: [{writable: {}}]}]
+                """;
+        Folder folder =
+                folder(
+                        Map.of(
+                                Folder.DEFINITION,
+                                definition,
+                                "task.md",
+                                "# Test\nNothing is broken.",
+                                "hints.md",
+                                "## Hint\nNone.\n".repeat(3),
+                                "solution.md",
+                                "```sh\ntrue\n```"));
+        Attempt.begin(dir, Challenge.read(folder).summary(), "");
+        Files.write(ChallengeFiles.definition(dir), folder.zip());
     }
 
     @AfterAll
