@@ -70,6 +70,8 @@ public record ObservedMember(Observer observer, CommandLines.Member member) {
                         : EtcdAccess.security(observer.lines().pki(), certificate, key);
         ClientConfig config = EtcdAccess.config(List.of(), security, observer.limit());
         MemberReader reader = new MemberReader(config, member.clientUrl(), observer.limit());
+        // Otherwise, a member that has ended would cost each question its whole time limit.
+        reader.failFast();
         observer.whenClosed(reader::close);
         return reader;
     }
@@ -80,11 +82,9 @@ public record ObservedMember(Observer observer, CommandLines.Member member) {
 
     private Contact contactAgain() {
         long began = System.nanoTime();
-        Health reach = Health.SILENT;
+        Health reach;
         try {
-            if (reader().connect()) {
-                return new Contact(Health.OK, false, Optional.of(reader().status()));
-            }
+            return new Contact(Health.OK, false, Optional.of(reader().status()));
         } catch (TlsException e) {
             reach = Health.UNKNOWN;
         } catch (ClientException e) {

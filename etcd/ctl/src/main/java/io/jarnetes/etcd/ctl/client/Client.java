@@ -97,9 +97,9 @@ public final class Client implements AutoCloseable {
         }
     }
 
-    /** Whether a member can be reached now. A call would wait for one that is down. */
-    public boolean connect(Deadline deadline) {
-        return connections.connect(deadline);
+    /** Makes calls fail at once if no member can be reached, instead of waiting for one. */
+    public void failFast() {
+        connections.failFast();
     }
 
     /**

@@ -28,6 +28,7 @@ final class Connections implements AutoCloseable {
     private int dialling;
     private int turn;
     private boolean closed;
+    private boolean failsFast;
     private @Nullable String problem;
 
     Connections(List<Endpoint> endpoints, Dialers dialers) {
@@ -67,10 +68,8 @@ final class Connections implements AutoCloseable {
         }
     }
 
-    /** Tries each member once, where {@link #next} would try until the deadline. */
-    boolean connect(Deadline deadline) {
-        return current() != null
-                || endpoints.stream().anyMatch(each -> dial(each, deadline) != null);
+    synchronized void failFast() {
+        failsFast = true;
     }
 
     private synchronized @Nullable BlockingConnection current() {
@@ -126,8 +125,8 @@ final class Connections implements AutoCloseable {
     }
 
     private synchronized void rest(Duration pause, Deadline deadline) {
-        if (closed) {
-            throw new RpcException(Code.CANCELED, "context canceled");
+        if (failsFast) {
+            throw late();
         }
         long end = System.nanoTime() + Math.min(pause.toNanos(), deadline.leftNanos());
         while (open.isEmpty() && System.nanoTime() - end < 0) {

@@ -108,9 +108,9 @@ public final class MemberReader implements AutoCloseable {
                         new ClientLog(OutputStream.nullOutputStream(), false, ""));
     }
 
-    /** See {@link Client#connect}. */
-    public boolean connect() {
-        return client.connect(Deadline.forServer(timeout));
+    /** See {@link Client#failFast}. */
+    public void failFast() {
+        client.failFast();
     }
 
     public Status status() {
