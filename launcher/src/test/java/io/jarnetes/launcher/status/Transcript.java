@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.DeserializationFeature;
@@ -110,13 +111,17 @@ public final class Transcript {
                 Path.of(DIR),
                 (question, method, _) -> {
                     asked.put(question, method.getReturnType());
-                    return JSON.treeToValue(
+                    return JSON.convertValue(
                             answer(question), JSON.constructType(method.getGenericReturnType()));
                 });
     }
 
     public Diagnosis diagnosis() {
         return Diagnosis.of(facts(), PROMPT);
+    }
+
+    Set<String> asked() {
+        return asked.keySet();
     }
 
     private JsonNode answer(String question) {
