@@ -3,8 +3,6 @@ package io.jarnetes.launcher.manifests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.launcher.challenge.files.ChallengeFiles;
-import io.jarnetes.launcher.challenge.files.ChallengePolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,11 +44,12 @@ class ManifestsTest {
     }
 
     private List<String> warnings() {
+        return warnings(true);
+    }
+
+    private List<String> warnings(boolean explains) {
         return new ManifestReview(manifests())
-                .warnings(
-                        manifests().files(),
-                        List.of(ETCD),
-                        ChallengePolicy.orUsual(manifests().dir()).explains());
+                .warnings(manifests().files(), List.of(ETCD), explains);
     }
 
     @Test
@@ -78,15 +77,12 @@ class ManifestsTest {
     }
 
     @Test
-    void noWarningPointsAtAChallengesWrongFlag() throws IOException {
+    void withoutExplanationsNoWarningPointsAtAWrongFlag() throws IOException {
         start("--v=0");
         edit("--v=0", "--cert-file=/wrong.crt");
         Files.copy(manifests().file(ETCD), manifests().folder().resolve("etcd.bak"));
-        Path dir = manifests().dir();
         assertThat(warnings()).anyMatch(text -> text.contains("--cert-file"));
-        Files.createDirectories(ChallengeFiles.folder(dir));
-        Files.createFile(ChallengeFiles.definition(dir));
-        assertThat(warnings()).singleElement().asString().contains("etcd.bak");
+        assertThat(warnings(false)).singleElement().asString().contains("etcd.bak");
     }
 
     @Test

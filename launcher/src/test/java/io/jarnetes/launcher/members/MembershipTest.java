@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.challenge.files.ChallengeFiles;
 import io.jarnetes.launcher.cluster.CommandLines;
 import io.jarnetes.launcher.directory.DataDirectory;
 import io.jarnetes.launcher.directory.MemberData;
@@ -15,6 +14,7 @@ import io.jarnetes.launcher.directory.MemberSlot;
 import io.jarnetes.launcher.directory.Policy;
 import io.jarnetes.launcher.directory.Ports;
 import io.jarnetes.launcher.directory.Remembered;
+import io.jarnetes.launcher.directory.SecretivePolicy;
 import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.os.Folders;
 import io.jarnetes.tests.support.TestPorts;
@@ -187,9 +187,16 @@ class MembershipTest {
     }
 
     @Test
-    void aChallengeGetsReasonsWithoutRecipes() throws IOException {
-        Files.createDirectories(ChallengeFiles.folder(dir));
-        Files.createFile(ChallengeFiles.definition(dir));
+    void aPolicyCanGiveReasonsWithoutRecipes() throws IOException {
+        membership =
+                new Membership(
+                        dir,
+                        new SecretivePolicy(),
+                        UpOptions.ephemeral(dir),
+                        lines,
+                        notices::add,
+                        () -> {});
+        membership.follow(list());
         Folders.delete(dir.resolve("etcd-3"));
         List<String> said = new ArrayList<>();
         assertThatThrownBy(() -> membership.starting("etcd-3", true))
@@ -206,7 +213,7 @@ class MembershipTest {
         said.add(MemberFile.unstarted(dir).getFirst().toString());
         for (String text : said) {
             assertThat(text)
-                    .contains("challenge hint")
+                    .contains(SecretivePolicy.HINT)
                     .doesNotContain("jarnetes etcdctl", "member start", "replaced", "restore");
         }
     }

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.apiserver.schema.GroupVersion;
 import io.jarnetes.apiserver.schema.ResourceTable;
 import io.jarnetes.apiserver.server.customresources.CustomResources;
+import io.jarnetes.apiserver.server.lab.LabSettings;
 import io.jarnetes.apiserver.server.storage.FakeEtcdKv;
 import io.jarnetes.apiserver.server.storage.Storage;
 import io.jarnetes.apiserver.server.storage.etcd.EtcdConnection;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
-import io.jarnetes.base.probe.Tap;
 import io.jarnetes.tests.support.Eventually;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -101,7 +101,7 @@ class DefinitionsAtOnceTest {
                         ServedApi.config(dir),
                         (config, loops) -> EtcdConnection.to(etcd),
                         Clock.systemUTC(),
-                        new Tap(),
+                        new LabSettings(),
                         new Supervisor(Log.none(), failure -> {}),
                         Log.none());
     }
