@@ -51,8 +51,12 @@
     <module>controller-manager</module>
     <module>scheduler</module>
     <module>node</module>
-    <module>lib/inspect</module>
-    <module>console</module>
+    <module>cluster</module>
+    <module>tools/backup</module>
+    <module>tools/status</module>
+    <module>tools/console</module>
+    <module>tools/challenges</module>
+    <module>testing/host</module>
     <module>launcher</module>
     <module>hack/benchmarks</module>
     <module>testing/defaults</module>
@@ -502,6 +506,44 @@
         <groupId>io.jarnetes</groupId>
         <artifactId>console</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.jarnetes</groupId>
+        <artifactId>cluster</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.jarnetes</groupId>
+        <artifactId>status</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.jarnetes</groupId>
+        <artifactId>challenges</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.jarnetes</groupId>
+        <artifactId>testing-host</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.jarnetes</groupId>
+        <artifactId>cluster</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.jarnetes</groupId>
+        <artifactId>status</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.jarnetes</groupId>
+        <artifactId>challenges</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>io.jarnetes</groupId>

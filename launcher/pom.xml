@@ -64,24 +64,26 @@
       <groupId>io.jarnetes</groupId>
       <artifactId>console</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.jarnetes</groupId>
+      <artifactId>cluster</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.jarnetes</groupId>
+      <artifactId>status</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.jarnetes</groupId>
+      <artifactId>challenges</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.jarnetes</groupId>
+      <artifactId>testing-host</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
     <finalName>jarnetes-thin</finalName>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <!-- The launcher builds the worker image from this copy. -->
-      <resource>
-        <directory>../compose/worker</directory>
-        <targetPath>io/jarnetes/launcher/worker-image</targetPath>
-      </resource>
-      <resource>
-        <directory>../challenges</directory>
-        <targetPath>io/jarnetes/launcher/challenges</targetPath>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
@@ -280,6 +282,18 @@
         <dependency>
           <groupId>io.jarnetes</groupId>
           <artifactId>pki</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.jarnetes</groupId>
+          <artifactId>cluster</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.jarnetes</groupId>
+          <artifactId>challenges</artifactId>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>

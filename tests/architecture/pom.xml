@@ -157,6 +157,26 @@
         </dependency>
         <dependency>
           <groupId>io.jarnetes</groupId>
+          <artifactId>cluster</artifactId>
+          <scope>compile</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.jarnetes</groupId>
+          <artifactId>status</artifactId>
+          <scope>compile</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.jarnetes</groupId>
+          <artifactId>challenges</artifactId>
+          <scope>compile</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.jarnetes</groupId>
+          <artifactId>testing-host</artifactId>
+          <scope>compile</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.jarnetes</groupId>
           <artifactId>launcher</artifactId>
           <scope>compile</scope>
         </dependency>

@@ -20,6 +20,12 @@
     </dependency>
     <dependency>
       <groupId>io.jarnetes</groupId>
+      <artifactId>cluster</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.jarnetes</groupId>
       <artifactId>launcher</artifactId>
       <type>test-jar</type>
       <scope>test</scope>

@@ -1,12 +1,12 @@
 package io.jarnetes.launcher;
 
+import io.jarnetes.cluster.up.ClusterSetup;
+import io.jarnetes.cluster.up.RunningCluster;
+import io.jarnetes.cluster.up.StartPlan;
 import io.jarnetes.launcher.cli.UpTools;
-import io.jarnetes.launcher.temporary.TestControls;
 import io.jarnetes.launcher.text.UserException;
-import io.jarnetes.launcher.up.ClusterSetup;
-import io.jarnetes.launcher.up.RunningCluster;
-import io.jarnetes.launcher.up.StartPlan;
 import io.jarnetes.pki.PkiDirectory;
+import io.jarnetes.testhost.TestControls;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

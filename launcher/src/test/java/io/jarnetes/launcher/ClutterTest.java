@@ -3,10 +3,10 @@ package io.jarnetes.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.cluster.directory.DataDirectory;
+import io.jarnetes.cluster.directory.Logs;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.launcher.cli.SnapshotCommand;
-import io.jarnetes.launcher.directory.DataDirectory;
-import io.jarnetes.launcher.directory.Logs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

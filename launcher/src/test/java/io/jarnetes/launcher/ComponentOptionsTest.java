@@ -3,10 +3,10 @@ package io.jarnetes.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.launcher.network.ApiProbe;
-import io.jarnetes.launcher.observe.ComponentHealth;
-import io.jarnetes.launcher.observe.HealthCheck;
-import io.jarnetes.launcher.observe.Observer;
+import io.jarnetes.cluster.network.ApiProbe;
+import io.jarnetes.cluster.observe.ComponentHealth;
+import io.jarnetes.cluster.observe.HealthCheck;
+import io.jarnetes.cluster.observe.Observer;
 import io.jarnetes.launcher.text.UserException;
 import java.nio.file.Path;
 import java.util.List;

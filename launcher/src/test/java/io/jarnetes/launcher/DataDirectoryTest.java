@@ -3,11 +3,11 @@ package io.jarnetes.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.cluster.directory.DataDirectory;
+import io.jarnetes.cluster.directory.DirectoryLock;
+import io.jarnetes.cluster.directory.ProcessId;
+import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.launcher.cli.EnvCommand;
-import io.jarnetes.launcher.directory.DataDirectory;
-import io.jarnetes.launcher.directory.DirectoryLock;
-import io.jarnetes.launcher.directory.ProcessId;
-import io.jarnetes.launcher.directory.Remembered;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

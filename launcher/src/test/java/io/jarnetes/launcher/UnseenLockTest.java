@@ -3,13 +3,13 @@ package io.jarnetes.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.cluster.directory.DataDirectory;
+import io.jarnetes.cluster.directory.DirectoryLock;
+import io.jarnetes.cluster.directory.ProcessId;
 import io.jarnetes.launcher.cli.EnvCommand;
 import io.jarnetes.launcher.cli.PkiCommand;
 import io.jarnetes.launcher.cli.SnapshotCommand;
 import io.jarnetes.launcher.cli.StatusCommand;
-import io.jarnetes.launcher.directory.DataDirectory;
-import io.jarnetes.launcher.directory.DirectoryLock;
-import io.jarnetes.launcher.directory.ProcessId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package io.jarnetes.launcher.cli;
 
 import io.jarnetes.base.probe.Problem;
-import io.jarnetes.launcher.challenge.files.ChallengePolicy;
-import io.jarnetes.launcher.challenge.running.Symptoms;
-import io.jarnetes.launcher.directory.Prompt;
-import io.jarnetes.launcher.directory.RepairFile;
-import io.jarnetes.launcher.status.Diagnosis;
-import io.jarnetes.launcher.status.live.LiveFacts;
-import io.jarnetes.launcher.text.CommandName;
+import io.jarnetes.challenges.files.ChallengePolicy;
+import io.jarnetes.challenges.running.Symptoms;
+import io.jarnetes.cluster.directory.Prompt;
+import io.jarnetes.cluster.directory.RepairFile;
+import io.jarnetes.cluster.text.CommandName;
+import io.jarnetes.status.Diagnosis;
+import io.jarnetes.status.live.LiveFacts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

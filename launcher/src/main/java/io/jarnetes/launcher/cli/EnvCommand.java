@@ -2,10 +2,10 @@ package io.jarnetes.launcher.cli;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
-import io.jarnetes.launcher.challenge.files.ChallengePolicy;
-import io.jarnetes.launcher.directory.DataDirectory;
-import io.jarnetes.launcher.directory.DirectoryLock;
-import io.jarnetes.launcher.text.ShellSyntax;
+import io.jarnetes.challenges.files.ChallengePolicy;
+import io.jarnetes.cluster.directory.DataDirectory;
+import io.jarnetes.cluster.directory.DirectoryLock;
+import io.jarnetes.cluster.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Platform;
 import io.jarnetes.os.UserShell;

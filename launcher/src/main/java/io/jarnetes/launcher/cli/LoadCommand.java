@@ -2,9 +2,9 @@ package io.jarnetes.launcher.cli;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
+import io.jarnetes.cluster.workers.ClusterLabel;
+import io.jarnetes.cluster.workers.Docker;
 import io.jarnetes.launcher.text.UserException;
-import io.jarnetes.launcher.workers.ClusterLabel;
-import io.jarnetes.launcher.workers.Docker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

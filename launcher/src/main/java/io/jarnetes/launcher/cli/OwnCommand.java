@@ -3,7 +3,7 @@ package io.jarnetes.launcher.cli;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.flags.Flag;
-import io.jarnetes.launcher.text.CommandName;
+import io.jarnetes.cluster.text.CommandName;
 import io.jarnetes.launcher.text.UserException;
 import java.util.List;
 

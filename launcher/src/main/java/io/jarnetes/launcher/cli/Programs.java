@@ -1,11 +1,11 @@
 package io.jarnetes.launcher.cli;
 
 import io.jarnetes.base.Program;
+import io.jarnetes.cluster.components.WorkerLines;
 import io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram;
 import io.jarnetes.etcd.extras.EtcdExtras;
 import io.jarnetes.etcd.extras.EtcdctlV2;
 import io.jarnetes.etcd.server.program.EtcdProgram;
-import io.jarnetes.launcher.cluster.WorkerLines;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;

@@ -2,10 +2,10 @@ package io.jarnetes.launcher.cli;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
-import io.jarnetes.launcher.challenge.files.ChallengePolicy;
-import io.jarnetes.launcher.directory.DirectoryLock;
-import io.jarnetes.launcher.up.UpProcess;
-import io.jarnetes.launcher.workers.DockerWorkers;
+import io.jarnetes.challenges.files.ChallengePolicy;
+import io.jarnetes.cluster.directory.DirectoryLock;
+import io.jarnetes.cluster.up.UpProcess;
+import io.jarnetes.cluster.workers.DockerWorkers;
 import java.nio.file.Path;
 import java.util.List;
 

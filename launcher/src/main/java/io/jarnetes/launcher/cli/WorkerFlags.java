@@ -1,12 +1,12 @@
 package io.jarnetes.launcher.cli;
 
 import io.jarnetes.base.flags.Flag;
+import io.jarnetes.cluster.network.Hosts;
+import io.jarnetes.cluster.workers.Addon;
+import io.jarnetes.cluster.workers.WorkerRules;
 import io.jarnetes.launcher.WorkerOptions;
-import io.jarnetes.launcher.network.Hosts;
 import io.jarnetes.launcher.text.UserException;
-import io.jarnetes.launcher.workers.Addon;
 import io.jarnetes.launcher.workers.Worker;
-import io.jarnetes.launcher.workers.WorkerRules;
 import io.jarnetes.net.dial.DialRules;
 import java.io.IOException;
 import java.net.Inet4Address;

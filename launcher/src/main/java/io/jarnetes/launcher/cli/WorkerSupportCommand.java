@@ -2,11 +2,11 @@ package io.jarnetes.launcher.cli;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
-import io.jarnetes.launcher.cluster.WorkerLines;
+import io.jarnetes.cluster.components.WorkerLines;
+import io.jarnetes.cluster.workers.Addon;
+import io.jarnetes.cluster.workers.WorkerSupport;
 import io.jarnetes.launcher.text.UserException;
-import io.jarnetes.launcher.workers.Addon;
 import io.jarnetes.launcher.workers.Worker;
-import io.jarnetes.launcher.workers.WorkerSupport;
 import io.jarnetes.pki.JoinFiles;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.jarnetes.launcher.install;
 
-import io.jarnetes.launcher.text.CommandName;
-import io.jarnetes.launcher.text.ShellSyntax;
+import io.jarnetes.cluster.text.CommandName;
+import io.jarnetes.cluster.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Folders;
 import io.jarnetes.os.Platform;

@@ -1,7 +1,7 @@
 package io.jarnetes.launcher.install;
 
-import io.jarnetes.launcher.timeout.ProgressTimeout;
-import io.jarnetes.launcher.up.Detached;
+import io.jarnetes.cluster.timeout.ProgressTimeout;
+import io.jarnetes.cluster.up.Detached;
 import io.jarnetes.os.Platform;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;

@@ -1,8 +1,8 @@
 package io.jarnetes.launcher.install;
 
 import io.jarnetes.base.output.Sentence;
-import io.jarnetes.launcher.text.ShellSyntax;
-import io.jarnetes.launcher.up.Detached;
+import io.jarnetes.cluster.text.ShellSyntax;
+import io.jarnetes.cluster.up.Detached;
 import io.jarnetes.os.Platform;
 import io.jarnetes.os.UserShell;
 import io.jarnetes.text.Shell;

@@ -1,6 +1,6 @@
 package io.jarnetes.launcher.install;
 
-import io.jarnetes.launcher.text.ShellSyntax;
+import io.jarnetes.cluster.text.ShellSyntax;
 import io.jarnetes.os.Platform;
 import io.jarnetes.os.UserShell;
 import io.jarnetes.text.Shell;

@@ -1,6 +1,8 @@
 package io.jarnetes.launcher.install;
 
 import io.jarnetes.base.output.Sentence;
+import io.jarnetes.cluster.directory.DataDirectory;
+import io.jarnetes.cluster.directory.DirectoryLock;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.Json;
@@ -8,12 +10,10 @@ import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Lease;
 import io.jarnetes.launcher.Launcher;
-import io.jarnetes.launcher.directory.DataDirectory;
-import io.jarnetes.launcher.directory.DirectoryLock;
-import io.jarnetes.launcher.reset.Snapshots;
 import io.jarnetes.net.client.UrlClient;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.pki.PkiDirectory;
+import io.jarnetes.testhost.reset.Snapshots;
 import io.jarnetes.text.pem.Pem;
 import java.io.IOException;
 import java.io.OutputStream;

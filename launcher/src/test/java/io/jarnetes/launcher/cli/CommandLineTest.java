@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.base.output.Suggestion;
+import io.jarnetes.cluster.text.CommandName;
+import io.jarnetes.cluster.text.TextEncoding;
 import io.jarnetes.launcher.Commands;
-import io.jarnetes.launcher.text.CommandName;
-import io.jarnetes.launcher.text.TextEncoding;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,8 @@ package io.jarnetes.launcher.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.cluster.text.ShellSyntax;
 import io.jarnetes.launcher.Commands;
-import io.jarnetes.launcher.text.ShellSyntax;
 import io.jarnetes.os.UserShell;
 import io.jarnetes.text.Shell;
 import java.nio.file.Path;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.log.RotatedFile;
+import io.jarnetes.cluster.directory.LogFile;
 import io.jarnetes.launcher.Commands;
-import io.jarnetes.launcher.directory.LogFile;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -1,12 +1,14 @@
 package io.jarnetes.launcher.cli;
 
-import static io.jarnetes.launcher.snapshot.Fixtures.put;
+import static io.jarnetes.cluster.members.Fixtures.put;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.jarnetes.apiserver.server.storage.encryption.EncryptionConfig;
+import io.jarnetes.cluster.directory.MemberData;
+import io.jarnetes.cluster.directory.Swap;
 import io.jarnetes.etcd.ctl.etcdutl.EtcdutlProgram;
 import io.jarnetes.etcd.ctl.reader.SnapshotReader;
 import io.jarnetes.etcd.proto.etcdserverpb.InternalRaftRequest;
@@ -24,10 +26,8 @@ import io.jarnetes.etcd.storage.mvcc.Mvcc;
 import io.jarnetes.etcd.storage.wal.Wal;
 import io.jarnetes.etcd.storage.wal.WalOptions;
 import io.jarnetes.etcd.storage.wal.WalSnapshot;
+import io.jarnetes.inspect.snapshot.EncryptionKeys;
 import io.jarnetes.launcher.Commands;
-import io.jarnetes.launcher.directory.MemberData;
-import io.jarnetes.launcher.directory.Swap;
-import io.jarnetes.launcher.snapshot.EncryptionKeys;
 import io.jarnetes.pki.PkiDirectory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

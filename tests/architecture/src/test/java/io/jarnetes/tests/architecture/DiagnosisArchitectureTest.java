@@ -35,12 +35,12 @@ class DiagnosisArchitectureTest {
 
     @ArchTest
     static void theDiagnosisUsesNoFilesNetworkClockEnvironmentOrThreads(JavaClasses classes) {
-        assertThat(impureCalls(classes, "io.jarnetes.launcher.status")).isEmpty();
+        assertThat(impureCalls(classes, "io.jarnetes.status")).isEmpty();
     }
 
     @ArchTest
     static void theRuleSeesIndirectCalls(JavaClasses classes) {
-        assertThat(impureCalls(classes, "io.jarnetes.launcher.status.live"))
+        assertThat(impureCalls(classes, "io.jarnetes.status.live"))
                 .anyMatch(call -> call.contains("StatusFile.java"));
     }
 

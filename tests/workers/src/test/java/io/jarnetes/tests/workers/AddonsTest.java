@@ -31,7 +31,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class AddonsTest {
 
     private static final Path MANIFESTS =
-            Checkout.path("launcher/src/main/resources/io/jarnetes/launcher/workers");
+            Checkout.path("cluster/src/main/resources/io/jarnetes/cluster/workers");
 
     private static final String CURL = "curl -s --noproxy '*' --max-time 2 ";
 

@@ -3,13 +3,13 @@ package io.jarnetes.tests.workers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.Program;
+import io.jarnetes.cluster.directory.Remembered;
+import io.jarnetes.cluster.workers.DockerWorkers;
 import io.jarnetes.launcher.Commands;
 import io.jarnetes.launcher.cli.LoadCommand;
 import io.jarnetes.launcher.cli.LogsCommand;
 import io.jarnetes.launcher.cli.StatusCommand;
 import io.jarnetes.launcher.cli.StopCommand;
-import io.jarnetes.launcher.directory.Remembered;
-import io.jarnetes.launcher.workers.DockerWorkers;
 import io.jarnetes.pki.JoinFiles;
 import io.jarnetes.tests.support.Jar;
 import io.jarnetes.tests.support.TestPorts;

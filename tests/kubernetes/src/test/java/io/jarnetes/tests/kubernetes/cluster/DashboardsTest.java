@@ -3,12 +3,12 @@ package io.jarnetes.tests.kubernetes.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.jarnetes.cluster.directory.Remembered;
+import io.jarnetes.cluster.network.ApiProbe;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.launcher.ControlPlane;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.directory.Remembered;
-import io.jarnetes.launcher.network.ApiProbe;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.pki.PkiOptions;
 import io.jarnetes.tests.support.Checkout;

@@ -2,8 +2,8 @@ package io.jarnetes.tests.kubernetes.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.launcher.directory.Policy;
-import io.jarnetes.launcher.up.UpProcess;
+import io.jarnetes.cluster.directory.Policy;
+import io.jarnetes.cluster.up.UpProcess;
 import io.jarnetes.tests.support.Jar;
 import io.jarnetes.tests.support.Tools;
 import io.jarnetes.tests.support.scenarios.Scenario;

@@ -2,8 +2,8 @@ package io.jarnetes.tests.kubernetes.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.launcher.challenge.Catalog;
-import io.jarnetes.launcher.challenge.Example;
+import io.jarnetes.challenges.Catalog;
+import io.jarnetes.challenges.Example;
 import io.jarnetes.tests.support.JavaCommand;
 import io.jarnetes.tests.support.Tools;
 import io.jarnetes.tests.support.scenarios.Scenario;

@@ -3,8 +3,8 @@ package io.jarnetes.tests.kubernetes.repair;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.kubemodel.Trees;
-import io.jarnetes.launcher.status.Recorder;
-import io.jarnetes.launcher.status.Transcript;
+import io.jarnetes.status.Recorder;
+import io.jarnetes.status.Transcript;
 import io.jarnetes.tests.support.scenarios.Scenario;
 import io.jarnetes.tests.support.scenarios.ScenarioTest;
 import io.jarnetes.tests.support.scenarios.Scenarios;

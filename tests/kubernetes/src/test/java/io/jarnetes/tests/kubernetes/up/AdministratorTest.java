@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.base.Program;
+import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram;
 import io.jarnetes.launcher.Commands;
 import io.jarnetes.launcher.cli.MemberCommand;
 import io.jarnetes.launcher.cli.SnapshotCommand;
 import io.jarnetes.launcher.cli.StatusCommand;
 import io.jarnetes.launcher.cli.StopCommand;
-import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Jar;
 import io.jarnetes.tests.support.Tools;

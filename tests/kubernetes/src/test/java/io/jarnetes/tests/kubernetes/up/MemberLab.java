@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.jarnetes.base.Program;
+import io.jarnetes.cluster.directory.MemberFile;
+import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.launcher.Commands;
 import io.jarnetes.launcher.cli.MemberCommand;
 import io.jarnetes.launcher.cli.SnapshotCommand;
 import io.jarnetes.launcher.cli.StatusCommand;
-import io.jarnetes.launcher.directory.MemberFile;
-import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.net.client.UrlClient;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Jar;

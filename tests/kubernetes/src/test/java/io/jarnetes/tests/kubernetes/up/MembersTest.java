@@ -2,12 +2,12 @@ package io.jarnetes.tests.kubernetes.up;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.cluster.directory.MemberData;
+import io.jarnetes.cluster.directory.MemberFile;
+import io.jarnetes.inspect.snapshot.SnapshotFile;
 import io.jarnetes.launcher.cli.LogsCommand;
 import io.jarnetes.launcher.cli.SnapshotCommand;
 import io.jarnetes.launcher.cli.UpCommand;
-import io.jarnetes.launcher.directory.MemberData;
-import io.jarnetes.launcher.directory.MemberFile;
-import io.jarnetes.launcher.snapshot.SnapshotFile;
 import io.jarnetes.os.Folders;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.scenarios.Scenario;

@@ -2,13 +2,13 @@ package io.jarnetes.tests.kubernetes.up;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.cluster.observe.ComponentHealth;
+import io.jarnetes.cluster.observe.HealthCheck;
+import io.jarnetes.cluster.observe.Observer;
 import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.launcher.ControlPlane;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.observe.ComponentHealth;
-import io.jarnetes.launcher.observe.HealthCheck;
-import io.jarnetes.launcher.observe.Observer;
 import io.jarnetes.tests.support.Jar;
 import io.jarnetes.tests.support.Tools;
 import java.io.IOException;

@@ -2,14 +2,14 @@ package io.jarnetes.tests.kubernetes.up;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.cluster.directory.Remembered;
+import io.jarnetes.cluster.network.ApiProbe;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.launcher.ControlPlane;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.directory.Remembered;
-import io.jarnetes.launcher.network.ApiProbe;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.tests.support.BusyCarriers;
 import io.jarnetes.tests.support.Eventually;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.base.Program;
+import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.launcher.Commands;
 import io.jarnetes.launcher.ControlPlane;
 import io.jarnetes.launcher.Progress;
@@ -14,7 +15,6 @@ import io.jarnetes.launcher.cli.MemberCommand;
 import io.jarnetes.launcher.cli.SnapshotCommand;
 import io.jarnetes.launcher.cli.StatusCommand;
 import io.jarnetes.launcher.cli.StopCommand;
-import io.jarnetes.launcher.directory.Remembered;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Jar;
 import io.jarnetes.tests.support.TestPorts;

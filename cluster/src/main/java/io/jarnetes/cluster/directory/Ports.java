@@ -1,0 +1,286 @@
+package io.jarnetes.cluster.directory;
+
+import io.jarnetes.base.Failure;
+import io.jarnetes.base.FreePorts;
+import io.jarnetes.cluster.network.BindAddress;
+import io.jarnetes.cluster.timeout.ProgressTimeout;
+import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.os.SystemError;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
+
+/**
+ * The ports of one control plane.
+ *
+ * @param apiserver the port of the API server
+ * @param members ordered by number, including removed ones
+ * @param controllerManager the port for health and metrics
+ * @param scheduler the port for health and metrics
+ */
+public record Ports(int apiserver, List<MemberSlot> members, int controllerManager, int scheduler) {
+
+    /** An {@code up} whose data directory was just deleted keeps its ports for a moment. */
+    private static final Duration RELEASE_LIMIT = Duration.ofMillis(250);
+
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(25);
+
+    public Ports {
+        members = List.copyOf(members);
+    }
+
+    public Ports withMembers(List<MemberSlot> others) {
+        return new Ports(apiserver, others, controllerManager, scheduler);
+    }
+
+    /** Whether a component has this port, running or not. */
+    public boolean has(int port) {
+        return List.of(apiserver, controllerManager, scheduler).contains(port)
+                || members.stream()
+                        .filter(MemberSlot::isMember)
+                        .anyMatch(slot -> slot.clientPort() == port || slot.peerPort() == port);
+    }
+
+    /**
+     * The client ports for a member that was added, best first. The usual ones are those that a
+     * lab's tools shell forwards.
+     *
+     * @param before the previous client port of this name; 0 for none
+     */
+    public static List<Integer> clientPortsFor(UpOptions options, int number, int before) {
+        List<Integer> known = new ArrayList<>(options.etcdClientPorts());
+        if (!known.isEmpty()) {
+            UpOptions.usual(options.dataDir())
+                    .withMembers(UpOptions.MOST_MEMBERS)
+                    .etcdClientPorts()
+                    .stream()
+                    .skip(known.size())
+                    .forEach(known::add);
+        }
+        return Stream.of(Stream.of(before), known.stream().skip(number - 1L), known.stream())
+                .flatMap(ports -> ports)
+                .filter(port -> port != 0)
+                .toList();
+    }
+
+    /** The first of the wanted ports that is free and not reserved, or else any such port. */
+    public static int firstFree(String address, List<Integer> wanted, IntPredicate reserved) {
+        for (int port : wanted) {
+            if (!reserved.test(port) && isFree(address, port)) {
+                return port;
+            }
+        }
+        try {
+            int port;
+            do {
+                port = FreePorts.take(1).getFirst();
+            } while (reserved.test(port));
+            return port;
+        } catch (IOException e) {
+            throw new UserException("no port is free for a member of etcd", e);
+        }
+    }
+
+    public static boolean isFree(String address, int port) {
+        try (Chooser chooser = new Chooser(true)) {
+            return chooser.take("etcd", BindAddress.of(address).address(), port, "") == port;
+        } catch (UserException | IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Chooses the requested ports, and free ones for 0 or where none is requested.
+     *
+     * @param kept the members of an earlier start, which keep their peer ports; empty for the first
+     *     start
+     * @throws UserException naming the first port that can't be taken
+     */
+    public static Ports choose(UpOptions options, List<MemberSlot> kept) {
+        BindAddress.of(options.bindAddress()).requireUsable();
+        ProgressTimeout timeout = new ProgressTimeout(RELEASE_LIMIT);
+        while (true) {
+            try {
+                return choose(options, kept, true);
+            } catch (UserException e) {
+                if (!(e.getCause() instanceof BindException) || !timeout.pause(RETRY_PAUSE)) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Chooses ports without checking whether the requested ones are free. */
+    public static Ports plan(UpOptions options, List<MemberSlot> kept) {
+        return choose(options, kept, false);
+    }
+
+    private static Ports choose(UpOptions options, List<MemberSlot> kept, boolean check) {
+        try (Chooser chooser = new Chooser(check)) {
+            InetAddress loopback = InetAddress.getLoopbackAddress();
+            // Components that don't run mustn't need their usual ports.
+            boolean apiOnly = options.components().apiOnly();
+            return new Ports(
+                    chooser.take(
+                            "kube-apiserver",
+                            BindAddress.of(options.apiserverBindAddress()).address(),
+                            options.apiserverPort(),
+                            "--apiserver-port"),
+                    kept.isEmpty()
+                            ? chooser.firstMembers(options)
+                            : chooser.keptMembers(options, kept),
+                    chooser.take(
+                            "kube-controller-manager",
+                            loopback,
+                            apiOnly ? 0 : options.controllerManagerPort(),
+                            ""),
+                    chooser.take(
+                            "kube-scheduler", loopback, apiOnly ? 0 : options.schedulerPort(), ""));
+        }
+    }
+
+    /** Keeps the chosen ports bound until it is closed, so that none is chosen twice. */
+    private static final class Chooser implements AutoCloseable {
+
+        /** Stands for the flag's name if the port comes from the data directory. */
+        static final String KEPT = "kept";
+
+        private static final String CLIENTS_FLAG = "--etcd-client-ports";
+        private static final String PEERS_FLAG = "--etcd-peer-ports";
+
+        private final boolean check;
+        private final List<ServerSocket> held = new ArrayList<>();
+        private final Set<Integer> taken = new HashSet<>();
+
+        Chooser(boolean check) {
+            this.check = check;
+        }
+
+        int take(String what, InetAddress address, int asked, String flag) {
+            if (asked != 0 && !taken.add(asked)) {
+                throw new UserException("port " + asked + " is given twice");
+            }
+            if (asked != 0 && !check) {
+                return asked;
+            }
+            try {
+                if (asked == 0) {
+                    ServerSocket free = FreePorts.hold();
+                    held.add(free);
+                    return free.getLocalPort();
+                }
+                ServerSocket socket = new ServerSocket();
+                held.add(socket);
+                socket.setReuseAddress(true);
+                socket.bind(new InetSocketAddress(address, asked));
+                return asked;
+            } catch (IOException e) {
+                String port = "port %d for %s ".formatted(asked, what);
+                if (SystemError.of(e) == SystemError.DENIED) {
+                    throw new UserException(
+                            port + "can't be used: permission denied; choose 1024 or higher", e);
+                }
+                throw new UserException(new Failure(Failure.Kind.PORT_IN_USE, port + inUse(flag)));
+            }
+        }
+
+        private static String inUse(String flag) {
+            return "is in use: stop what listens there"
+                    + switch (flag) {
+                        case KEPT -> ", because the cluster in the data directory needs this port";
+                        case "" -> ", or choose others with --ephemeral-ports";
+                        default -> ", or choose others with " + flag + " or with --ephemeral-ports";
+                    };
+        }
+
+        List<MemberSlot> firstMembers(UpOptions options) {
+            List<Integer> peers = enough(options.etcdPeerPorts(), options, PEERS_FLAG);
+            List<MemberSlot> slots = new ArrayList<>();
+            for (int number = 1; number <= options.members(); number++) {
+                int client = takeClient(options, askedClient(options, number));
+                int peer = takePeer(peers.isEmpty() ? 0 : peers.get(number - 1), PEERS_FLAG);
+                slots.add(new MemberSlot(number, client, peer, MemberSlot.Role.VOTER));
+            }
+            return slots;
+        }
+
+        List<MemberSlot> keptMembers(UpOptions options, List<MemberSlot> kept) {
+            kept.stream()
+                    .filter(MemberSlot::isMember)
+                    .forEach(slot -> takePeer(slot.peerPort(), KEPT));
+            List<MemberSlot> slots = new ArrayList<>();
+            for (MemberSlot slot : kept) {
+                int client = askedClient(options, slot.number());
+                boolean added =
+                        !options.etcdClientPorts().isEmpty()
+                                && slot.number() > options.etcdClientPorts().size();
+                // `member add` may have taken the requested client port as a peer port, which is
+                // fixed.
+                if (added || (taken.contains(client) && MemberFile.exists(options.dataDir()))) {
+                    client =
+                            check && slot.isMember()
+                                    ? firstFree(
+                                            options.bindAddress(),
+                                            clientPortsFor(
+                                                    options, slot.number(), slot.clientPort()),
+                                            taken::contains)
+                                    : slot.clientPort();
+                }
+                slots.add(
+                        new MemberSlot(
+                                slot.number(),
+                                slot.isMember() ? takeClient(options, client) : client,
+                                slot.peerPort(),
+                                slot.role()));
+            }
+            return slots;
+        }
+
+        private static int askedClient(UpOptions options, int number) {
+            List<Integer> asked = enough(options.etcdClientPorts(), options, CLIENTS_FLAG);
+            return number <= asked.size() ? asked.get(number - 1) : 0;
+        }
+
+        private int takeClient(UpOptions options, int port) {
+            return take(
+                    "etcd clients",
+                    BindAddress.of(options.bindAddress()).address(),
+                    port,
+                    CLIENTS_FLAG);
+        }
+
+        private int takePeer(int port, String flag) {
+            return take("etcd peers", InetAddress.getLoopbackAddress(), port, flag);
+        }
+
+        private static List<Integer> enough(List<Integer> asked, UpOptions options, String flag) {
+            if (!asked.isEmpty() && asked.size() < options.members()) {
+                throw new UserException(
+                        "%s has %d ports, but needs %d, one for each member of etcd"
+                                .formatted(flag, asked.size(), options.members()));
+            }
+            return asked;
+        }
+
+        @Override
+        public void close() {
+            for (ServerSocket socket : held) {
+                try {
+                    socket.close();
+                } catch (IOException e) {
+                    throw new IllegalStateException("a listening socket can't be closed", e);
+                }
+            }
+        }
+    }
+}

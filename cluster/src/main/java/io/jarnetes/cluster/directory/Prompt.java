@@ -1,0 +1,73 @@
+package io.jarnetes.cluster.directory;
+
+import io.jarnetes.cluster.text.Command;
+import io.jarnetes.cluster.text.CommandName;
+import io.jarnetes.cluster.text.ShellSyntax;
+import io.jarnetes.os.UserShell;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * The place where the reader types our {@link Command}s, which decides their text.
+ *
+ * @param naming the words that name the data directory; none if the shell knows it
+ * @param syntax looked up only for a command, because finding the shell takes time
+ */
+public record Prompt(CommandName name, List<String> naming, Supplier<ShellSyntax> syntax) {
+    public static Prompt of(Path dir, CommandName name) {
+        return new Prompt(name, DataDirectory.naming(dir), ShellSyntax::current);
+    }
+
+    /** For an error or a notice, which gets the program's name when it is printed. */
+    public static Prompt of(Path dir) {
+        return of(dir, CommandName.of(Map.of()));
+    }
+
+    /** A lab's tools shell knows the data directory, and may have it at another path. */
+    public static Prompt ofToolsShell() {
+        return new Prompt(CommandName.of(Map.of()), List.of(), ShellSyntax::current);
+    }
+
+    /** First points kubectl and etcdctl at this cluster, so that no other one is "repaired". */
+    public List<String> lines(List<Command> commands) {
+        List<String> lines = new ArrayList<>(commands.stream().map(this::line).toList());
+        if (commands.stream().anyMatch(Command::needsVariables)) {
+            lines.addFirst(syntax.get().evaluate(jarnetes("env", "--allow-unready")));
+        }
+        return lines;
+    }
+
+    public String jarnetes(String... words) {
+        return line(Command.jarnetes(words));
+    }
+
+    public String line(Command command) {
+        ShellSyntax shell = syntax.get();
+        List<String> words = command.words();
+        String all = shell.line(words);
+        return switch (command.program()) {
+            case JARNETES ->
+                    name.text() + " " + all + (naming.isEmpty() ? "" : " " + shell.line(naming));
+            case KUBECTL -> "kubectl " + all;
+            case ETCDCTL -> name.text() + " etcdctl " + all;
+            case COMPACT -> compact(shell.shell(), words.getFirst());
+            case MKDIR -> "mkdir " + all;
+            case COPY -> shell.copy(Path.of(words.getFirst()), Path.of(words.getLast()));
+            case MOVE -> shell.move(Path.of(words.getFirst()), Path.of(words.getLast()));
+            case REMOVE -> shell.remove(Path.of(words.getFirst()));
+        };
+    }
+
+    /** A lease that expires meanwhile makes a revision, so a shell with sed reads it itself. */
+    private String compact(UserShell shell, String expected) {
+        return shell == UserShell.SH || shell == UserShell.FISH
+                ? "%s \"$(%s | sed -n 's/^.Revision. : //p')\""
+                        .formatted(
+                                line(Command.etcdctl("compact", "--physical")),
+                                line(Command.etcdctl("get", "any", "-w", "fields")))
+                : line(Command.etcdctl("compact", expected, "--physical"));
+    }
+}

@@ -1,0 +1,236 @@
+package io.jarnetes.cluster.manifests;
+
+import io.jarnetes.base.output.Sentence;
+import io.jarnetes.base.yaml.Yaml;
+import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.SavedText;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The manifest file of one static Pod.
+ *
+ * @param pod must not be changed; empty if there is an error
+ * @param error why the file isn't a Pod; empty if it is one
+ */
+public record Manifest(Path file, String text, ObjectNode pod, String error) {
+
+    static final String ORIGINAL = "jarnetes.io/original";
+
+    private static final int LIMIT_BYTES = 1 << 20;
+
+    static Manifest read(Path file) {
+        try {
+            if (Files.size(file) > LIMIT_BYTES) {
+                throw new IOException("it is larger than 1 MiB");
+            }
+            return parse(file, SavedText.read(file));
+        } catch (IOException e) {
+            return new Manifest(file, "", Trees.object(), Sentence.of(e));
+        }
+    }
+
+    static Manifest parse(Path file, String text) {
+        try {
+            Yaml.Document document = Yaml.read(text.getBytes(StandardCharsets.UTF_8));
+            // Reject duplicate keys: a second `volumes` would silently replace the first.
+            require(document.strictError() == null, String.valueOf(document.strictError()));
+            check(document.tree());
+            return new Manifest(file, text, (ObjectNode) document.tree(), "");
+        } catch (IOException e) {
+            return new Manifest(
+                    file,
+                    text,
+                    Trees.object(),
+                    String.valueOf(e.getMessage()).replaceAll("\\s+", " "));
+        }
+    }
+
+    /**
+     * Checks the fields that we use. The API server checks the rest when it gets the mirror Pod.
+     */
+    private static void check(JsonNode pod) throws IOException {
+        require(
+                Trees.text(pod, "apiVersion").equals("v1") && Trees.text(pod, "kind").equals("Pod"),
+                "it must have apiVersion: v1 and kind: Pod");
+        require(Trees.name(pod).matches("[a-z0-9.-]+"), "metadata.name is missing or invalid");
+        require(Trees.namespace(pod).matches("[a-z0-9-]*"), "metadata.namespace is invalid");
+        JsonNode container = pod.path("spec").path("containers").path(0);
+        require(container.isObject(), "spec.containers must be a list of containers");
+        for (String field : List.of("command", "args")) {
+            JsonNode words = container.path(field);
+            require(
+                    !container.hasNonNull(field)
+                            || (words.isArray()
+                                    && words.valueStream().allMatch(JsonNode::isString)),
+                    "spec.containers[0]." + field + " must be a list of strings");
+        }
+        for (JsonNode mount : container.path("volumeMounts")) {
+            require(
+                    volume(pod, mount).isPresent(),
+                    "spec.volumes lacks the mounted volume " + mount.path("name"));
+            require(!Trees.text(mount, "mountPath").isEmpty(), "a volume mount has no mountPath");
+        }
+    }
+
+    private static void require(boolean holds, String otherwise) throws IOException {
+        if (!holds) {
+            throw new IOException(otherwise);
+        }
+    }
+
+    private static Optional<JsonNode> volume(JsonNode pod, JsonNode mount) {
+        return pod.at("/spec/volumes")
+                .valueStream()
+                .filter(volume -> volume.path("name").equals(mount.path("name")))
+                .findFirst();
+    }
+
+    /** The first member has kubeadm's name, because courses use it. */
+    static String podName(String component) {
+        return component.equals("etcd-1") ? "etcd" : component;
+    }
+
+    public boolean isValid() {
+        return error.isEmpty();
+    }
+
+    public String fileName() {
+        return String.valueOf(file.getFileName());
+    }
+
+    String stem() {
+        return fileName().replaceFirst("\\.[^.]*$", "");
+    }
+
+    /**
+     * The component's name, or NAMESPACE/NAME for any other Pod. An invalid manifest is identified
+     * by its file name.
+     */
+    public String key() {
+        String name = isValid() ? Trees.name(pod) : stem();
+        String namespace = isValid() ? Trees.namespace(pod) : "kube-system";
+        if (namespace.equals("kube-system")
+                && name.matches("etcd(-\\d+)?|kube-(apiserver|controller-manager|scheduler)")) {
+            return name.equals("etcd") ? "etcd-1" : name;
+        }
+        return (namespace.isEmpty() ? "default" : namespace) + "/" + name;
+    }
+
+    public boolean isComponent() {
+        return !key().contains("/");
+    }
+
+    /**
+     * The Pod without the containers that never start: a component runs only the first container.
+     */
+    public ObjectNode running() {
+        ObjectNode copy = pod.deepCopy();
+        if (isComponent()) {
+            Trees.child(copy, "spec")
+                    .without("initContainers")
+                    .putArray("containers")
+                    .add(container());
+        }
+        return copy;
+    }
+
+    JsonNode container() {
+        return pod.at("/spec/containers/0");
+    }
+
+    String originalId() {
+        return Trees.text(pod, "metadata", "annotations", ORIGINAL);
+    }
+
+    /** The first word of the container's command; empty if there is no command. */
+    public String program() {
+        return container().at("/command/0").asString("");
+    }
+
+    /** The words after the program, with each flag and its value as one word. */
+    List<String> args() {
+        List<String> words =
+                new ArrayList<>(Trees.texts(container(), "command").stream().skip(1).toList());
+        words.addAll(Trees.texts(container(), "args"));
+        List<String> args = new ArrayList<>();
+        for (String word : words) {
+            boolean isValue =
+                    !word.startsWith("-") && !args.isEmpty() && args.getLast().matches("-[\\w-]+");
+            args.add(isValue ? args.removeLast() + "=" + word : word);
+        }
+        return args;
+    }
+
+    /** All arguments that set this flag. */
+    public List<String> flag(String name) {
+        return args().stream().filter(word -> nameOf(word).equals(name)).toList();
+    }
+
+    /** The names of the flags that differ. */
+    List<String> differingFlags(Manifest other) {
+        return Stream.concat(args().stream(), other.args().stream())
+                .map(Manifest::nameOf)
+                .distinct()
+                .filter(name -> !flag(name).equals(other.flag(name)))
+                .toList();
+    }
+
+    static String nameOf(String word) {
+        return word.split("=", 2)[0].replaceFirst("^--?", "");
+    }
+
+    static String valueOf(String word) {
+        return word.substring(word.indexOf('=') + 1);
+    }
+
+    static boolean namesFile(String word) {
+        return word.matches("-[\\w-]*(file|dir|path|config|certificate|key|authority)=(?!-$).+");
+    }
+
+    /**
+     * Translates a path in the container to the path on the node; empty if no hostPath is mounted
+     * there.
+     */
+    Optional<String> mounted(String path) {
+        return container()
+                .path("volumeMounts")
+                .valueStream()
+                .filter(mount -> below(Trees.text(mount, "mountPath"), path).isPresent())
+                .max(Comparator.comparingInt(mount -> Trees.text(mount, "mountPath").length()))
+                .flatMap(mount -> {
+                    String host = Trees.text(volume(pod, mount).orElseThrow(), "hostPath", "path");
+                    String sub = Trees.text(mount, "subPath");
+                    return below(Trees.text(mount, "mountPath"), path)
+                            .filter(_ -> !host.isEmpty())
+                            .map(rest -> host + (sub.isEmpty() ? "" : "/" + sub) + rest);
+                });
+    }
+
+    /**
+     * The part of the path after the folder, with its leading separator; empty if the path is
+     * outside the folder. It takes strings, because the paths may come from another operating
+     * system.
+     */
+    static Optional<String> below(String folder, String path) {
+        String start = folder.replaceFirst("[/\\\\]+$", "");
+        return Optional.of(path)
+                .filter(_ -> !folder.isEmpty() && path.startsWith(start))
+                .map(_ -> path.substring(start.length()))
+                .filter(rest -> rest.matches("([/\\\\].*)?"));
+    }
+
+    /** Whether this is an API server without encryption keys. */
+    public boolean lacksEncryption() {
+        return program().equals("kube-apiserver") && flag(Manifests.ENCRYPTION).isEmpty();
+    }
+}

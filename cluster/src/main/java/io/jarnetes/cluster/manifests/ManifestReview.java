@@ -1,0 +1,195 @@
+package io.jarnetes.cluster.manifests;
+
+import io.jarnetes.cluster.text.SecretFlags;
+import io.jarnetes.text.GoQuote;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Describes the user's edits: those that have no effect here, and those that may have broken a
+ * component.
+ */
+public record ManifestReview(Manifests manifests) {
+
+    private static final Pattern EFFECTIVE =
+            Pattern.compile(
+                    "metadata\\.(name|labels|annotations|creationTimestamp)|status|dataDirectory"
+                            + "|spec\\.containers\\[0]\\.(name|command|args|volumeMounts\\[\\d+]\\.(name|mountPath|subPath))"
+                            + "|spec\\.volumes\\[\\d+]\\.(name|hostPath\\.path)");
+
+    /** The parents of the fields in {@link #EFFECTIVE}. */
+    private static final Pattern PARENTS =
+            Pattern.compile(
+                    "|metadata|spec(\\.containers(\\[0](\\.volumeMounts(\\[\\d+])?)?)?|\\.volumes(\\[\\d+](\\.hostPath)?)?)?");
+
+    /**
+     * The warnings about all files.
+     *
+     * @param components the names of the cluster's components
+     * @param mounts whether to warn of missing mounts, which may point at a wrong flag
+     */
+    public List<String> warnings(
+            List<Manifest> files, Collection<String> components, boolean mounts) {
+        Map<String, Manifest> chosen = Manifests.chosen(files);
+        List<String> all = new ArrayList<>();
+        for (Manifest file : files) {
+            Consumer<String> warn = text -> all.add("manifests/" + file.fileName() + ": " + text);
+            Manifest winner = chosen.get(file.key());
+            if (!file.equals(winner)) {
+                if (file.isValid()) {
+                    warn.accept(
+                            "ignored, because %s; a real kubelet would read it, so keep copies elsewhere"
+                                    .formatted(
+                                            winner == null
+                                                    ? "it doesn't end in .yaml, .yml or .json"
+                                                    : winner.fileName() + " has the same Pod"));
+                }
+            } else if (!file.isValid()) {
+                if (!components.contains(file.key())) {
+                    warn.accept("ignored: " + file.error());
+                }
+            } else if (file.isComponent() && !components.contains(file.key())) {
+                warn.accept("ignored, because etcd has no such member");
+            } else {
+                warnings(file, mounts).forEach(warn);
+            }
+        }
+        return all;
+    }
+
+    /** The warnings about one valid manifest. */
+    public List<String> warnings(Manifest manifest, boolean mounts) {
+        if (!manifest.isComponent()) {
+            return List.of("this Pod is simulated; only the control plane's own Pods really run");
+        }
+        Manifest original = manifests.original(manifest);
+        List<String> warnings = new ArrayList<>();
+        List<String> fields = ignoredFields("", original.pod(), manifest.pod()).toList();
+        if (!fields.isEmpty()) {
+            warnings.add("these fields have no effect here: " + String.join(", ", fields));
+        }
+        List<String> usual = unmounted(original);
+        List<String> flags =
+                unmounted(manifest).stream().filter(flag -> !usual.contains(flag)).toList();
+        if (mounts && !flags.isEmpty()) {
+            warnings.add(
+                    "no hostPath is mounted for %s; that works here, but not on a real node"
+                            .formatted(String.join(", ", flags)));
+        }
+        return warnings;
+    }
+
+    private static List<String> unmounted(Manifest manifest) {
+        return manifest.args().stream()
+                .filter(word ->
+                        Manifest.namesFile(word)
+                                && manifest.mounted(Manifest.valueOf(word)).isEmpty())
+                .map(word -> "--" + Manifest.nameOf(word))
+                .toList();
+    }
+
+    private static Stream<String> ignoredFields(String path, JsonNode old, JsonNode now) {
+        if (old.equals(now) || EFFECTIVE.matcher(path).matches()) {
+            return Stream.empty();
+        }
+        if (!PARENTS.matcher(path).matches()) {
+            return Stream.of(path);
+        }
+        if (now.isArray()) {
+            return IntStream.range(0, now.size())
+                    .boxed()
+                    .flatMap(i -> ignoredFields(path + "[" + i + "]", old.path(i), now.path(i)));
+        }
+        return Stream.concat(now.propertyNames().stream(), old.propertyNames().stream())
+                .distinct()
+                .flatMap(name ->
+                        ignoredFields(
+                                path.isEmpty() ? name : path + "." + name,
+                                old.path(name),
+                                now.path(name)));
+    }
+
+    /** The edits of command and volumes since the component was last healthy. */
+    public List<String> recentEdits(Manifest manifest) {
+        Manifest healthy = lastHealthy(manifest);
+        List<String> edits = new ArrayList<>();
+        if (!manifest.program().equals(healthy.program())) {
+            edits.add("changed the command to " + GoQuote.of(manifest.program()));
+        }
+        manifest.differingFlags(healthy)
+                .forEach(name -> edits.add(change(healthy, manifest, name)));
+        if (edits.isEmpty()
+                && !Set.copyOf(manifests.args(manifest))
+                        .equals(Set.copyOf(manifests.args(healthy)))) {
+            edits.add("changed the volumes");
+        }
+        return edits;
+    }
+
+    /** The last healthy manifest of the same component, with the ports of this start. */
+    private Manifest lastHealthy(Manifest manifest) {
+        Manifest original = manifests.original(manifest);
+        return manifests
+                .saved(manifest.key())
+                .map(saved -> new ManifestWriter(manifests).merge(saved, original))
+                .orElse(original);
+    }
+
+    /** Whether a recent edit can leave the component running, but cut off from the others. */
+    public boolean mayDisconnect(Manifest manifest) {
+        Manifest healthy = lastHealthy(manifest);
+        return manifest.differingFlags(healthy).stream()
+                .anyMatch(flag ->
+                        switch (flag) {
+                            case "etcd-servers" ->
+                                    Collections.disjoint(urls(manifest, flag), urls(healthy, flag));
+                            case "listen-client-urls", "listen-peer-urls" ->
+                                    !urls(manifest, flag).containsAll(urls(healthy, flag));
+                            case "etcd-cafile",
+                                    "etcd-certfile",
+                                    "etcd-keyfile",
+                                    "client-ca-file",
+                                    "tls-cert-file",
+                                    "trusted-ca-file",
+                                    "cert-file",
+                                    "peer-trusted-ca-file",
+                                    "peer-cert-file",
+                                    "kubeconfig",
+                                    "secure-port",
+                                    "leader-elect-identity" ->
+                                    true;
+                            default -> false;
+                        });
+    }
+
+    /** Whether a recent edit changes which clients the API server accepts. */
+    public boolean changesAccess(Manifest manifest) {
+        return manifest.key().equals("kube-apiserver")
+                && manifest.differingFlags(lastHealthy(manifest)).stream()
+                        .anyMatch(flag -> flag.matches("authorization-.*|client-ca-file"));
+    }
+
+    private static List<String> urls(Manifest manifest, String flag) {
+        return manifest.flag(flag).stream()
+                .flatMap(word -> Stream.of(Manifest.valueOf(word).split(",", -1)))
+                .map(url -> url.replaceFirst("//(localhost|0\\.0\\.0\\.0):", "//127.0.0.1:"))
+                .toList();
+    }
+
+    static String change(Manifest old, Manifest now, String flag) {
+        String before = SecretFlags.masked(String.join(" ", old.flag(flag)));
+        String after = SecretFlags.masked(String.join(" ", now.flag(flag)));
+        return after.isEmpty()
+                ? "removed " + before
+                : before.isEmpty() ? "added " + after : after + " instead of " + before;
+    }
+}

@@ -1,0 +1,279 @@
+package io.jarnetes.cluster.manifests;
+
+import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.launcher.ComponentOptions;
+import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.os.Folders;
+import io.jarnetes.os.Platform;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The manifests of a data directory. Every call reads the files anew. */
+public record Manifests(Path dir) {
+
+    public static final String DATA_DIR = "data-dir";
+    public static final String ENCRYPTION = "encryption-provider-config";
+
+    /** In a lab's tools shell, both of these are the data directory. */
+    static final String LAB_CONFIG = "/etc/kubernetes";
+
+    static final String LAB_DATA = "/var/lib";
+
+    /** The field in which an original manifest records the path of the data directory. */
+    static final String ROOT = "dataDirectory";
+
+    private static final String STATE = "static-pods";
+
+    /** Empty unless the directory was started with {@code --static-pods}. */
+    public static Optional<Manifests> of(Path dir) {
+        return Files.isDirectory(dir.resolve(STATE))
+                ? Optional.of(new Manifests(dir.toAbsolutePath().normalize()))
+                : Optional.empty();
+    }
+
+    /** Records in the data directory that static Pods are enabled. */
+    public static void enable(Path dir, boolean inLab) {
+        if (of(dir).isEmpty()) {
+            write(dir.resolve(STATE).resolve(inLab ? "lab" : "host"), "");
+        }
+    }
+
+    /** Refuses a start that would ignore our manifests, which may point etcd at other data. */
+    public void requireUnused() {
+        if (Files.exists(folder())
+                && files().stream().anyMatch(file -> !file.originalId().isEmpty())) {
+            throw new UserException(
+                    "this cluster had static Pods, but %s is missing; start with --static-pods, or move %s away to ignore the manifests"
+                            .formatted(dir.resolve(STATE), folder()));
+        }
+    }
+
+    boolean inLab() {
+        return Files.exists(state("lab"));
+    }
+
+    Path state(String name) {
+        return dir.resolve(STATE).resolve(name);
+    }
+
+    public Path folder() {
+        return dir.resolve("manifests");
+    }
+
+    /** Where a component's manifest usually is. */
+    public Path file(String component) {
+        return folder().resolve(Manifest.podName(component) + ".yaml");
+    }
+
+    /**
+     * The manifest with which the component was last healthy. The file exists from the component's
+     * first start.
+     */
+    public Path lastHealthy(String component) {
+        return state(Manifest.podName(component) + ".yaml");
+    }
+
+    /**
+     * Reads all files except hidden files and editors' temporary files. A missing folder counts as
+     * empty.
+     */
+    public List<Manifest> files() {
+        try (Stream<Path> files = Folders.list(folder())) {
+            return files.filter(file ->
+                            !String.valueOf(file.getFileName())
+                                    .matches("[.#].*|.*(~|\\.sw.|\\.tmp|___)"))
+                    .filter(Files::isRegularFile)
+                    .sorted()
+                    .map(Manifest::read)
+                    .toList();
+        } catch (NoSuchFileException | NotDirectoryException e) {
+            return List.of();
+        } catch (IOException e) {
+            throw UserException.because(folder() + " can't be read", e);
+        }
+    }
+
+    /**
+     * The manifests in effect, by key. If several define the same Pod, the file named after the Pod
+     * wins.
+     */
+    public static Map<String, Manifest> chosen(List<Manifest> files) {
+        Map<String, Manifest> chosen = new TreeMap<>();
+        for (Manifest file : files) {
+            if (file.fileName().matches(".*\\.(yaml|yml|json)")) {
+                chosen.merge(
+                        file.key(),
+                        file,
+                        (first, next) -> hasPodsName(next) && !hasPodsName(first) ? next : first);
+            }
+        }
+        return chosen;
+    }
+
+    private static boolean hasPodsName(Manifest file) {
+        return !file.isValid() || file.stem().equals(Trees.name(file.pod()));
+    }
+
+    /** A component's manifest, even if it is invalid. */
+    public Optional<Manifest> find(String component) {
+        return Optional.ofNullable(chosen(files()).get(component));
+    }
+
+    /** Why a component has no valid manifest. */
+    public String whyUnusable(String component) {
+        return find(component)
+                .map(found ->
+                        "the manifest %s is invalid: %s".formatted(found.file(), found.error()))
+                .orElse(
+                        "%s has no manifest for the Pod kube-system/%s"
+                                .formatted(folder(), Manifest.podName(component)));
+    }
+
+    /**
+     * The component's manifest, or else its last healthy one, which still says where its data is.
+     */
+    Optional<Manifest> known(String component) {
+        return find(component).filter(Manifest::isValid).or(() -> saved(component));
+    }
+
+    Optional<Manifest> saved(String component) {
+        return Optional.of(Manifest.read(lastHealthy(component))).filter(Manifest::isValid);
+    }
+
+    /**
+     * The manifest as {@code up} wrote it. If the user has removed the annotation, that of the last
+     * healthy manifest is used.
+     */
+    Manifest original(Manifest manifest) {
+        return namedOriginal(manifest)
+                .or(() -> saved(manifest.key()).flatMap(this::namedOriginal))
+                .orElse(manifest);
+    }
+
+    private Optional<Manifest> namedOriginal(Manifest manifest) {
+        return Optional.of(manifest.originalId())
+                .filter(id -> id.matches("\\w+"))
+                .map(id -> Manifest.read(state("originals").resolve(id)))
+                .filter(Manifest::isValid);
+    }
+
+    /** The manifest's arguments, with container paths translated to local paths. */
+    public List<String> args(Manifest manifest) {
+        List<String> roots = new ArrayList<>(inLab() ? List.of(LAB_CONFIG, LAB_DATA) : List.of());
+        roots.addFirst(Trees.text(original(manifest).pod(), ROOT));
+        return manifest.args().stream()
+                .map(word -> {
+                    if (!Manifest.namesFile(word)) {
+                        return word;
+                    }
+                    String path =
+                            manifest.mounted(Manifest.valueOf(word)).orElse(Manifest.valueOf(word));
+                    return "--"
+                            + Manifest.nameOf(word)
+                            + "="
+                            + roots.stream()
+                                    .flatMap(root -> Manifest.below(root, path).stream())
+                                    .findFirst()
+                                    .map(rest -> dir + rest)
+                                    .orElse(path);
+                })
+                .toList();
+    }
+
+    /**
+     * Copies --leader-elect, --controllers and --etcd-prefix from the manifests into the options,
+     * so that checks know which Leases, ServiceAccounts and keys to expect.
+     */
+    public static UpOptions followed(UpOptions options) {
+        Manifests all = of(options.dataDir()).orElse(null);
+        if (all == null) {
+            return options;
+        }
+        Map<String, List<String>> args = new HashMap<>(options.components().args());
+        for (String name : List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler")) {
+            all.known(name)
+                    .ifPresent(manifest ->
+                            args.put(
+                                    name,
+                                    manifest.args().stream()
+                                            .filter(word ->
+                                                    word.matches(
+                                                            "--(leader-elect|controllers|etcd-prefix)(=.*)?"))
+                                            .toList()));
+        }
+        return options.withComponents(
+                new ComponentOptions(false, args, options.components().checkPods()));
+    }
+
+    /** The absolute path that a flag of a component names. */
+    public Optional<Path> path(String component, String flag) {
+        return known(component).flatMap(manifest -> path(manifest, flag));
+    }
+
+    public Optional<Path> path(Manifest manifest, String flag) {
+        try {
+            return args(manifest).reversed().stream()
+                    .filter(word -> Manifest.nameOf(word).equals(flag))
+                    .findFirst()
+                    .map(word -> Path.of(Manifest.valueOf(word)).normalize())
+                    .filter(Path::isAbsolute);
+        } catch (InvalidPathException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** The folder with a member's data, with or without manifests. */
+    public static Path memberFolder(Path dir, String member) {
+        return of(dir).flatMap(all -> all.path(member, DATA_DIR)).orElse(dir.resolve(member));
+    }
+
+    /** Saves the manifest as its component's last healthy one. */
+    public void keep(Manifest manifest) {
+        if (saved(manifest.key()).filter(old -> old.text().equals(manifest.text())).isEmpty()) {
+            write(lastHealthy(manifest.key()), manifest.text());
+        }
+    }
+
+    /** Moves away the manifest of a removed member; returns false if that was done before. */
+    public boolean retire(String member) {
+        if (Files.notExists(lastHealthy(member))) {
+            return false;
+        }
+        try {
+            Manifest manifest = find(member).orElse(null);
+            if (manifest != null) {
+                write(state("removed").resolve(manifest.fileName()), manifest.text());
+                Files.delete(manifest.file());
+            }
+            return Files.deleteIfExists(lastHealthy(member));
+        } catch (IOException e) {
+            throw UserException.because("the manifest of " + member + " can't be removed", e);
+        }
+    }
+
+    static void write(Path file, String text) {
+        Path part = file.resolveSibling("." + file.getFileName() + ".part");
+        try {
+            Files.createDirectories(file.resolveSibling(""));
+            Files.deleteIfExists(part);
+            Platform.current().createPrivate(part);
+            Files.writeString(part, text, StandardOpenOption.WRITE, StandardOpenOption.DSYNC);
+            Platform.current().rename(part, file);
+        } catch (IOException e) {
+            throw UserException.because(file + " can't be written", e);
+        }
+    }
+}

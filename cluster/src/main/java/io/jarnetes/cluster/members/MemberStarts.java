@@ -1,0 +1,318 @@
+package io.jarnetes.cluster.members;
+
+import io.jarnetes.apiserver.server.KubeApiserver;
+import io.jarnetes.base.Failure;
+import io.jarnetes.base.Invocation;
+import io.jarnetes.base.Program;
+import io.jarnetes.base.output.Sentence;
+import io.jarnetes.cluster.components.CommandLines;
+import io.jarnetes.cluster.components.CommandLines.Line;
+import io.jarnetes.cluster.components.Components;
+import io.jarnetes.cluster.components.EtcdMembers;
+import io.jarnetes.cluster.components.Switches;
+import io.jarnetes.cluster.directory.DataDirectory;
+import io.jarnetes.cluster.directory.FaultFile;
+import io.jarnetes.cluster.directory.MemberData;
+import io.jarnetes.cluster.directory.MemberList;
+import io.jarnetes.cluster.directory.MemberSlot;
+import io.jarnetes.cluster.directory.Policy;
+import io.jarnetes.cluster.directory.Prompt;
+import io.jarnetes.cluster.directory.Swap;
+import io.jarnetes.etcd.storage.membership.RaftCluster;
+import io.jarnetes.launcher.ComponentStatus.State;
+import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.text.UserException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Starts, retires and restarts the members of a running control plane as etcd's list changes. */
+public final class MemberStarts implements Switches.NewMembers, AutoCloseable {
+
+    /** Time for a removed or moved member to answer its client and announce the commit. */
+    private static final Duration GRACE = Duration.ofSeconds(2);
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+
+    private final Path dir;
+    private final Policy policy;
+    private final CommandLines lines;
+    private final Components components;
+    private final EtcdMembers members;
+    private final Consumer<String> notices;
+    private final Runnable onEndpoints;
+    private final Membership membership;
+
+    /** The running members that can tell a joining one about the cluster. */
+    private final Set<String> answering = ConcurrentHashMap.newKeySet();
+
+    /** The {@code --etcd-servers} flags that {@code up} has generated. Any other is the user's. */
+    private final Set<String> ourServers = ConcurrentHashMap.newKeySet();
+
+    private @Nullable KubeApiserver apiserver;
+    private volatile @Nullable Failure refusal;
+    private volatile boolean following;
+
+    /**
+     * @param onEndpoints runs when the members' client URLs may have changed
+     */
+    public MemberStarts(
+            Path dir,
+            Policy policy,
+            UpOptions options,
+            CommandLines lines,
+            Components components,
+            EtcdMembers members,
+            Consumer<String> notices,
+            Runnable onEndpoints) {
+        this.dir = dir;
+        this.policy = policy;
+        this.lines = lines;
+        this.components = components;
+        this.members = members;
+        this.notices = notices;
+        this.onEndpoints = onEndpoints;
+        this.membership = new Membership(dir, policy, options, lines, notices, this::changed);
+        ourServers.add(lines.etcdServersFlag());
+    }
+
+    /**
+     * Reads the members' folders before anything starts. An error is thrown when they launch.
+     *
+     * @param fresh whether the data directory is new; a failed first start may have left logs in it
+     */
+    public void load(boolean fresh) {
+        try {
+            membership.load();
+            membership.admitReplacements();
+            if (!fresh && !OneCluster.hasData(dir) && hasRunBefore()) {
+                String cure =
+                        "`%s` shows backups".formatted(Prompt.of(dir).jarnetes("snapshot", "list"));
+                notices.accept(
+                        "no member of etcd has data, so this is a new, empty cluster; "
+                                + policy.cure(cure));
+            }
+        } catch (UserException e) {
+            refusal = Failure.of(e);
+        }
+        for (MemberSlot slot : lines.ports().members()) {
+            if (slot.isMember() || MemberData.exists(lines.member(slot).folder())) {
+                components.add(lines.line(slot));
+            }
+            if (!slot.isMember()) {
+                components.remove(slot.name());
+            }
+        }
+        following = true;
+    }
+
+    private boolean hasRunBefore() {
+        return Files.exists(DataDirectory.logs(dir).resolve("kube-apiserver.log"));
+    }
+
+    @Override
+    public synchronized void admit(String name) {
+        if (!lines.isMember(name)) {
+            // The previous member of this name may still hold the ports.
+            retire(name);
+            if (!components.anyMemberRuns()) {
+                membership.load();
+            }
+        }
+        if (!lines.isMember(name)) {
+            membership.admit(name);
+        }
+        components.add(lines.line(lines.slot(name).orElseThrow()));
+    }
+
+    @Override
+    public Optional<String> nameHint() {
+        return membership.nameHint();
+    }
+
+    /**
+     * The program for a member's next run. The user may have replaced its data since the last one.
+     *
+     * @throws UserException if the member must not start
+     */
+    public Program program(String name) {
+        members.register(name);
+        boolean operating = components.isOperating();
+        boolean othersRun = operating && components.anyMemberRuns();
+        Failure refused = refusal;
+        if (!operating && refused != null) {
+            throw new UserException(refused);
+        }
+        if (operating && !othersRun) {
+            new Swap(dir).finish();
+            membership.load();
+        }
+        boolean joins = membership.starting(name, othersRun);
+        Program etcd = members.program(name, (cluster, index) -> report(name, cluster, index));
+        return new Run(name, etcd, joins);
+    }
+
+    /** One run of a member. */
+    private final class Run implements Program {
+        private final String member;
+        private final Program etcd;
+        private final boolean joins;
+
+        Run(String member, Program etcd, boolean joins) {
+            this.member = member;
+            this.etcd = etcd;
+            this.joins = joins;
+        }
+
+        @Override
+        public String name() {
+            return etcd.name();
+        }
+
+        @Override
+        public int run(Invocation invocation) throws Exception {
+            try {
+                // etcd gives up at once if the others are still starting.
+                while (joins && answering.isEmpty()) {
+                    if (invocation.stop().isDone()) {
+                        return 0;
+                    }
+                    Thread.sleep(POLL_INTERVAL);
+                }
+                return etcd.run(invocation);
+            } finally {
+                answering.remove(member);
+                if (following) {
+                    membership.ended(member);
+                }
+            }
+        }
+    }
+
+    /** Called just before any program runs. Returns the command line to run it with. */
+    public Line launching(Line line, Program program) {
+        if (program instanceof KubeApiserver server) {
+            synchronized (membership) {
+                apiserver = line.args().stream().anyMatch(ourServers::contains) ? server : null;
+                if (!line.args().contains(lines.etcdServersFlag())) {
+                    updateApiserver();
+                }
+            }
+        }
+        if (!(program instanceof Run run)) {
+            return line;
+        }
+        // A member with data ignores both flags. If a flag is repeated, the last value wins.
+        List<String> args = new ArrayList<>(line.args());
+        if (run.joins) {
+            args.add("--initial-cluster=" + membership.initialCluster());
+            args.add(CommandLines.EXISTING_CLUSTER);
+        } else if (args.contains(CommandLines.EXISTING_CLUSTER)) {
+            args.add(CommandLines.NEW_CLUSTER);
+        }
+        return new Line(line.component(), line.program(), args, line.env());
+    }
+
+    private void report(String name, RaftCluster cluster, long index) {
+        // Unlike members(), the roster has only what this member has applied.
+        MemberList list =
+                new MemberList(
+                        cluster.clusterId(),
+                        index,
+                        List.copyOf(cluster.roster().members().values()),
+                        cluster.removed());
+        if (!list.isEmpty()) {
+            answering.add(name);
+            try {
+                membership.follow(list);
+            } catch (UserException e) {
+                // An exception would end the member.
+                warn(e);
+            }
+        }
+    }
+
+    private void warn(Exception e) {
+        if (following) {
+            notices.accept("`up` couldn't follow a change of etcd's members: " + Sentence.of(e));
+        }
+    }
+
+    private void changed() {
+        ourServers.add(lines.etcdServersFlag());
+        if (following) {
+            updateApiserver();
+            Thread.ofPlatform().name("members").daemon().start(this::settle);
+            onEndpoints.run();
+        }
+    }
+
+    private void updateApiserver() {
+        if (apiserver != null && !lines.etcdEndpoints().isEmpty()) {
+            apiserver.useEtcd(lines.etcdEndpoints());
+        }
+    }
+
+    private void settle() {
+        try {
+            List<MemberSlot> slots = lines.ports().members();
+            for (MemberSlot slot : slots) {
+                if (!runs(slot.name())) {
+                    settle(slot);
+                }
+            }
+            Thread.sleep(GRACE);
+            slots.forEach(this::settle);
+        } catch (InterruptedException | UserException e) {
+            warn(e);
+        }
+    }
+
+    private synchronized void settle(MemberSlot slot) {
+        // If the slot has changed again, another thread handles that change.
+        if (!following || !lines.ports().members().contains(slot)) {
+            return;
+        }
+        if (!slot.isMember()) {
+            retire(slot.name());
+        } else if (runs(slot.name()) && membership.hasMoved(slot)) {
+            components.restart(List.of(slot.name()), () -> {});
+            notices.accept("restarted " + slot.name() + " at " + lines.peerUrl(slot.peerPort()));
+        }
+    }
+
+    private boolean runs(String name) {
+        return components.statuses().stream()
+                .anyMatch(status -> status.name().equals(name) && status.state() == State.RUNNING);
+    }
+
+    /** Stops a removed member and clears its faults. If it is cut off, it won't stop by itself. */
+    private void retire(String name) {
+        components.remove(name);
+        members.forget(name);
+        var faults = FaultFile.faults(dir);
+        try {
+            if (faults.remove(name) != null) {
+                FaultFile.write(dir, faults);
+            }
+        } catch (IOException e) {
+            warn(e);
+        }
+    }
+
+    /** Stops following etcd: later changes neither rewrite jarnetes.env nor start a member. */
+    @Override
+    public void close() {
+        synchronized (membership) {
+            following = false;
+        }
+    }
+}

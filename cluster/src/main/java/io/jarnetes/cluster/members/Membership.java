@@ -1,0 +1,420 @@
+package io.jarnetes.cluster.members;
+
+import io.jarnetes.base.Failure;
+import io.jarnetes.base.output.Sentence;
+import io.jarnetes.cluster.advice.Cures;
+import io.jarnetes.cluster.components.CommandLines;
+import io.jarnetes.cluster.directory.MemberData;
+import io.jarnetes.cluster.directory.MemberFile;
+import io.jarnetes.cluster.directory.MemberFile.Advice;
+import io.jarnetes.cluster.directory.MemberList;
+import io.jarnetes.cluster.directory.MemberSlot;
+import io.jarnetes.cluster.directory.MemberSlot.Role;
+import io.jarnetes.cluster.directory.Policy;
+import io.jarnetes.cluster.directory.Prompt;
+import io.jarnetes.etcd.storage.membership.Member;
+import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.text.UserException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Matches etcd's members with the slots of {@link CommandLines}, and decides who may start. */
+final class Membership {
+
+    /** The peer URL that etcdutl gives a restored member by default. */
+    private static final List<String> DEFAULT_URL = List.of("http://localhost:2380");
+
+    private final Path dir;
+    private final Policy policy;
+    private final CommandLines lines;
+    private final MemberUrls urls;
+    private final OneCluster oneCluster;
+    private final Consumer<String> notices;
+    private final Runnable onChange;
+
+    /** The ID of each slot's member. etcd learns a new member's name only when it has joined. */
+    private final Map<String, Long> ids = new HashMap<>();
+
+    /** The peer port with which each running member was started. */
+    private final Map<String, Integer> listening = new HashMap<>();
+
+    /** All IDs in the order of their addition, which is the order in which people start them. */
+    private final Set<Long> idsInOrder = new LinkedHashSet<>();
+
+    private final Set<String> reported = new HashSet<>();
+    private MemberList list = MemberList.NONE;
+
+    /**
+     * @param onChange runs under this object's lock, after the slots have changed
+     */
+    Membership(
+            Path dir,
+            Policy policy,
+            UpOptions options,
+            CommandLines lines,
+            Consumer<String> notices,
+            Runnable onChange) {
+        this.dir = dir;
+        this.policy = policy;
+        this.lines = lines;
+        this.urls = new MemberUrls(options, lines);
+        this.oneCluster = new OneCluster(dir, policy, lines::members);
+        this.notices = notices;
+        this.onChange = onChange;
+    }
+
+    /**
+     * Reads the members' folders while none runs.
+     *
+     * @throws UserException if they don't form one cluster
+     */
+    synchronized void load() {
+        recordUnstarted(List.of());
+        int before;
+        do {
+            // An adopted folder may have a newer list, which names further members.
+            before = lines.members().size();
+            adoptFolders();
+        } while (lines.members().size() > before);
+        InterruptedRemoval.finish(lines).ifPresent(this::markRemoved);
+        List<MemberData> all = oneCluster.checkAll();
+        // If all folders were deleted while `up` ran, keep the old list, so that no member starts
+        // empty.
+        if (!all.isEmpty()) {
+            list = MemberData.newestList(all);
+            // Keep the IDs of members that haven't joined yet: they have no folder to read them
+            // from.
+            ids.values()
+                    .removeIf(id -> list.withId(id).filter(member -> !member.started()).isEmpty());
+            all.forEach(data -> ids.put(data.name(), data.memberId()));
+        }
+        match();
+    }
+
+    private void markRemoved(MemberSlot gone) {
+        store(
+                lines.ports().members().stream()
+                        .map(slot -> slot.equals(gone) ? slot.removed() : slot)
+                        .toList());
+        notices.accept("finished the removal of " + gone.name() + ", which was interrupted");
+    }
+
+    /** Gives slots to members that have joined without {@code up}, or whose slots were lost. */
+    private void adoptFolders() {
+        List<Path> folders = MemberFile.folders(dir);
+        if (folders.stream()
+                .allMatch(folder -> lines.isMember(String.valueOf(folder.getFileName())))) {
+            return;
+        }
+        List<MemberData> all =
+                folders.stream().flatMap(folder -> MemberData.read(folder).stream()).toList();
+        List<MemberData> ours = all.stream().filter(data -> lines.isMember(data.name())).toList();
+        // A removed member may still list itself, so trust only the current members' lists.
+        MemberList newest = MemberData.newestList(ours.isEmpty() ? all : ours);
+        for (MemberData data : all) {
+            if (!lines.isMember(data.name())
+                    && data.clusterId() == newest.clusterId()
+                    && (!ours.isEmpty() || lines.slot(data.name()).isEmpty())) {
+                newest.withId(data.memberId())
+                        .filter(member -> !member.started() || member.name().equals(data.name()))
+                        .filter(member -> urls.peerPort(member) != 0)
+                        .ifPresent(member -> assign(data.name(), member));
+            }
+        }
+    }
+
+    /** Takes a running member's list, unless another member is ahead of it. */
+    synchronized void follow(MemberList newer) {
+        if (list.isEmpty()
+                || (newer.clusterId() == list.clusterId() && newer.index() > list.index())) {
+            list = newer;
+            match();
+        }
+    }
+
+    private void match() {
+        if (list.isEmpty()) {
+            return;
+        }
+        list.members().forEach(member -> idsInOrder.add(member.id()));
+        store(
+                lines.ports().members().stream()
+                        .map(slot -> slot.isMember() ? match(slot) : slot)
+                        .toList());
+        recordUnstarted(adviceForUnstarted());
+    }
+
+    private MemberSlot match(MemberSlot slot) {
+        Long id = ids.get(slot.name());
+        Optional<Member> found =
+                Optional.ofNullable(id).flatMap(list::withId).or(() -> list.named(slot.name()));
+        if (found.isPresent()) {
+            Member member = found.get();
+            ids.put(slot.name(), member.id());
+            return new MemberSlot(
+                    slot.number(), slot.clientPort(), peerPort(slot, member), role(member));
+        }
+        if (id != null && !list.removed().contains(id)) {
+            return slot;
+        }
+        ids.remove(slot.name());
+        return slot.removed();
+    }
+
+    private static Role role(Member member) {
+        return member.learner() ? Role.LEARNER : Role.VOTER;
+    }
+
+    /** Follows {@code member update}, unless the member couldn't start at its new URL. */
+    private int peerPort(MemberSlot slot, Member member) {
+        int port = urls.peerPort(member);
+        if (port == slot.peerPort() || port == listening.getOrDefault(slot.name(), -1)) {
+            return port;
+        }
+        if (list.members().size() == 1 && member.peerUrls().equals(DEFAULT_URL)) {
+            return slot.peerPort();
+        }
+        Optional<String> problem = urls.problem(member);
+        if (problem.isPresent() && reported.add(problem.get())) {
+            String cure =
+                    policy.recommend(
+                            Prompt.of(dir)
+                                    .line(
+                                            Cures.updateMember(
+                                                    member.id(), lines.peerUrl(slot.peerPort()))));
+            notices.accept("%s keeps its port: %s; %s".formatted(slot.name(), problem.get(), cure));
+        }
+        return problem.isPresent() ? slot.peerPort() : port;
+    }
+
+    private void store(List<MemberSlot> slots) {
+        if (slots.equals(lines.ports().members())) {
+            return;
+        }
+        try {
+            MemberFile.write(dir, slots);
+        } catch (IOException e) {
+            notices.accept(
+                    "other commands can't see that etcd's members have changed: " + Sentence.of(e));
+        }
+        lines.use(slots);
+        onChange.run();
+    }
+
+    private void recordUnstarted(List<Advice> advice) {
+        try {
+            MemberFile.writeUnstarted(dir, advice, policy);
+        } catch (IOException e) {
+            notices.accept(
+                    "`status` can't show the members that haven't started: " + Sentence.of(e));
+        }
+    }
+
+    /** The added members that have no slot yet. */
+    private List<Member> unstarted() {
+        return idsInOrder.stream()
+                .filter(id -> !ids.containsValue(id))
+                .flatMap(id -> list.withId(id).stream())
+                .filter(member -> !member.started())
+                .toList();
+    }
+
+    private List<Advice> adviceForUnstarted() {
+        List<Advice> all = new ArrayList<>();
+        for (Member member : unstarted()) {
+            freeNames().stream()
+                    .filter(name -> all.stream().noneMatch(other -> other.name().equals(name)))
+                    .min(
+                            Comparator.comparing((String name) -> !hasPortOf(member, name))
+                                    .thenComparing(name -> Files.exists(dir.resolve(name))))
+                    .ifPresent(name -> all.add(advice().unstarted(name, member)));
+        }
+        return all;
+    }
+
+    private List<String> freeNames() {
+        return IntStream.iterate(1, number -> number + 1)
+                .mapToObj(MemberSlot::nameOf)
+                .takeWhile(MemberSlot::isName)
+                .filter(name -> !lines.isMember(name))
+                .toList();
+    }
+
+    private boolean hasPortOf(Member member, String name) {
+        return urls.peerPortsOf(name).contains(urls.peerPort(member));
+    }
+
+    /** Advice for a user who tries to start an added member under a name other than etcd-N. */
+    synchronized Optional<String> nameHint() {
+        return adviceForUnstarted().stream()
+                .findFirst()
+                .map(advice ->
+                        "`up` names etcd's members etcd-N, regardless of the name in `etcdctl member add`; %s"
+                                .formatted(
+                                        policy.recommend(
+                                                Prompt.of(dir)
+                                                        .line(Cures.startMember(advice.name())))));
+    }
+
+    /** Admits added members that reuse the peer port of a removed one whose folder is deleted. */
+    synchronized void admitReplacements() {
+        for (Member member : unstarted()) {
+            lines.ports().members().stream()
+                    .filter(slot -> !slot.isMember() && slot.peerPort() == urls.peerPort(member))
+                    .filter(slot -> !MemberData.hasFiles(lines.member(slot).folder()))
+                    .filter(_ -> lines.members().size() < UpOptions.MOST_MEMBERS)
+                    .findFirst()
+                    .ifPresent(slot -> assign(slot.name(), member));
+        }
+    }
+
+    /**
+     * Gives this name to a member that was added.
+     *
+     * @throws UserException if no member was added, or the added one can't start
+     */
+    synchronized void admit(String name) {
+        if (lines.members().size() >= UpOptions.MOST_MEMBERS) {
+            throw new UserException(
+                    "`up` runs at most %d members of etcd; remove one with `etcdctl member remove ID`"
+                            .formatted(UpOptions.MOST_MEMBERS));
+        }
+        Path folder = dir.resolve(name);
+        Member member =
+                unstarted().stream()
+                        .min(Comparator.comparingInt(each -> rank(each, name)))
+                        .orElseThrow(() -> refusal(advice().notAdded(name).clearing(folder)));
+        if (MemberData.hasFiles(folder) || advice().obstacle(name, member).isPresent()) {
+            throw refusal(advice().unstarted(name, member).clearing(folder));
+        }
+        assign(name, member);
+    }
+
+    /** Lower is better: this name's peer port, then an unrelated port, then another name's port. */
+    private int rank(Member member, String name) {
+        if (hasPortOf(member, name)) {
+            return 0;
+        }
+        return freeNames().stream().anyMatch(other -> hasPortOf(member, other)) ? 2 : 1;
+    }
+
+    private void assign(String name, Member member) {
+        List<MemberSlot> slots = new ArrayList<>(lines.ports().members());
+        slots.removeIf(slot -> slot.name().equals(name));
+        slots.add(
+                new MemberSlot(
+                        MemberSlot.numberOf(name),
+                        urls.freeClientPort(name, list.members()),
+                        urls.peerPort(member),
+                        role(member)));
+        slots.sort(Comparator.comparingInt(MemberSlot::number));
+        ids.put(name, member.id());
+        oneCluster.expectNew(name);
+        store(slots);
+        recordUnstarted(adviceForUnstarted());
+    }
+
+    /**
+     * Checks a member just before its run.
+     *
+     * @param othersRun false if {@link #load} has just read its folder
+     * @return whether it has to join the others first
+     * @throws UserException if the member must not start
+     */
+    synchronized boolean starting(String name, boolean othersRun) {
+        MemberSlot slot =
+                lines.slot(name)
+                        .filter(MemberSlot::isMember)
+                        .orElseThrow(
+                                () -> refusal(advice().notAdded(name).clearing(dir.resolve(name))));
+        CommandLines.Member own = lines.member(slot);
+        boolean hasData = MemberData.exists(own.folder());
+        Optional<Member> member = Optional.ofNullable(ids.get(name)).flatMap(list::withId);
+        // A member publishes its client URLs at its first start.
+        if (member.isPresent()
+                && (hasData
+                        ? isOfRemovedMember(own.folder())
+                        : !member.get().clientUrls().isEmpty())) {
+            throw refusal(
+                    Failure.Kind.DATA_MISSING,
+                    advice().lost(own, member.get(), !unstarted().isEmpty()));
+        }
+        if (!hasData) {
+            oneCluster.expectNew(name);
+        } else if (othersRun) {
+            oneCluster.checkUnchanged(own);
+        }
+        listening.put(name, slot.peerPort());
+        return !hasData && !list.isEmpty();
+    }
+
+    private boolean isOfRemovedMember(Path folder) {
+        return !list.removed().isEmpty()
+                && MemberData.read(folder)
+                        .filter(data -> list.removed().contains(data.memberId()))
+                        .isPresent();
+    }
+
+    synchronized void ended(String name) {
+        listening.remove(name);
+        lines.slot(name).map(lines::member).ifPresent(oneCluster::ended);
+        // A replacement may have been added while this member still had its port.
+        if (!lines.isMember(name)) {
+            recordUnstarted(adviceForUnstarted());
+        }
+    }
+
+    /** Whether a member still runs at the peer port that it had before an update. */
+    synchronized boolean hasMoved(MemberSlot slot) {
+        return listening.getOrDefault(slot.name(), slot.peerPort()) != slot.peerPort();
+    }
+
+    /** A joining member must name all others, including those that {@code up} doesn't run. */
+    synchronized String initialCluster() {
+        Map<Long, String> names = new HashMap<>();
+        ids.forEach((name, id) -> names.put(id, name));
+        return list.members().stream()
+                .flatMap(member ->
+                        member.peerUrls().stream()
+                                .map(url ->
+                                        names.getOrDefault(
+                                                        member.id(), Long.toHexString(member.id()))
+                                                + "="
+                                                + url))
+                .sorted()
+                .collect(Collectors.joining(","));
+    }
+
+    private StartAdvice advice() {
+        return new StartAdvice(
+                policy,
+                list,
+                urls,
+                lines.members().stream()
+                        .filter(member -> MemberData.exists(member.folder()))
+                        .toList(),
+                new Cures(dir, Files::exists));
+    }
+
+    private UserException refusal(Advice advice) {
+        return refusal(Failure.Kind.CANNOT_JOIN, advice);
+    }
+
+    private UserException refusal(Failure.Kind kind, Advice advice) {
+        return new UserException(
+                new Failure(kind, "", advice.cause(), advice.cure(policy, Prompt.of(dir))));
+    }
+}

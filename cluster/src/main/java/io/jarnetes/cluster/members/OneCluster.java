@@ -1,0 +1,261 @@
+package io.jarnetes.cluster.members;
+
+import io.jarnetes.base.Failure;
+import io.jarnetes.cluster.components.CommandLines;
+import io.jarnetes.cluster.directory.DataDirectory;
+import io.jarnetes.cluster.directory.MemberData;
+import io.jarnetes.cluster.directory.MemberFile;
+import io.jarnetes.cluster.directory.MemberList;
+import io.jarnetes.cluster.directory.Policy;
+import io.jarnetes.cluster.directory.Swap;
+import io.jarnetes.cluster.text.ShellSyntax;
+import io.jarnetes.etcd.storage.membership.Member;
+import io.jarnetes.launcher.text.UserException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Keeps members from starting on data that doesn't form one cluster. Each would be healthy by
+ * itself, and the API server would spread its requests over all of them. IDs aren't enough to tell:
+ * they follow from the peer URLs and the token, so clusters on the same ports have the same ones.
+ */
+public final class OneCluster {
+
+    private final Path dir;
+    private final Policy policy;
+    private final Supplier<List<CommandLines.Member>> members;
+
+    /** What each member had when it was last known to belong. */
+    private final Map<String, MemberData> known = new HashMap<>();
+
+    /** The members that were allowed to start without data. */
+    private final Set<String> empty = new HashSet<>();
+
+    public OneCluster(Path dir, Policy policy, Supplier<List<CommandLines.Member>> members) {
+        this.dir = dir;
+        this.policy = policy;
+        this.members = members;
+    }
+
+    /** Whether any member has data, or gets it when a restore is finished. */
+    public static boolean hasData(Path dir) {
+        return new Swap(dir).isPending()
+                || !DataDirectory.movedFolders(dir).isEmpty()
+                || MemberFile.folders(dir).stream().anyMatch(MemberData::exists);
+    }
+
+    /**
+     * Checks all members while none runs.
+     *
+     * @return the data that could be read, except that of members which the others have removed
+     * @throws UserException if they don't form one cluster
+     */
+    public synchronized List<MemberData> checkAll() {
+        List<MemberData> all = read();
+        requireAgreement(all);
+        checkMissing(all);
+        all.stream().filter(MemberData::justRestored).forEach(this::checkUrls);
+        all.forEach(this::checkName);
+        empty.clear();
+        known.clear();
+        all.forEach(member -> known.put(member.name(), member));
+        return all;
+    }
+
+    private List<MemberData> read() {
+        List<MemberData> all =
+                members.get().stream()
+                        .filter(member -> MemberData.exists(member.folder()))
+                        .flatMap(member -> MemberData.read(member.name(), member.folder()).stream())
+                        .toList();
+        return all.stream()
+                .filter(data -> all.stream().noneMatch(other -> hasRemoved(other, data)))
+                .toList();
+    }
+
+    private static boolean hasRemoved(MemberData one, MemberData other) {
+        return one.clusterId() == other.clusterId()
+                && one.memberId() != other.memberId()
+                && one.list().removed().contains(other.memberId());
+    }
+
+    /**
+     * The members that agree with most of those whose data can be read. None may be running.
+     *
+     * @throws UserException if there is data, but no such majority
+     */
+    public List<CommandLines.Member> majority() {
+        List<MemberData> all = read();
+        List<MemberData> most = all.stream().filter(one -> agreesWithMost(one, all)).toList();
+        requireAgreement(most.isEmpty() ? all : most);
+        List<String> names = most.stream().map(MemberData::name).toList();
+        return members.get().stream().filter(member -> names.contains(member.name())).toList();
+    }
+
+    private static boolean agreesWithMost(MemberData one, List<MemberData> all) {
+        long agreeing = all.stream().filter(one::isSameClusterAs).count();
+        return MemberList.isQuorum(agreeing, all.size());
+    }
+
+    private void requireAgreement(List<MemberData> all) {
+        for (int i = 0; i < all.size(); i++) {
+            for (MemberData other : all.subList(i + 1, all.size())) {
+                compare(all.get(i), other);
+            }
+        }
+    }
+
+    /** A majority can replace members that have lost their data. Anything else needs a restore. */
+    private void checkMissing(List<MemberData> all) {
+        List<String> missing =
+                members.get().stream()
+                        .filter(member -> !MemberData.exists(member.folder()))
+                        .map(CommandLines.Member::name)
+                        .toList();
+        if (missing.isEmpty()) {
+            return;
+        }
+        MemberList list = MemberData.newestList(all);
+        long left = list.voters().stream().filter(voter -> !missing.contains(voter.name())).count();
+        boolean replaceable =
+                MemberList.isQuorum(left, list.voters().size())
+                        && all.stream().noneMatch(MemberData::justRestored);
+        // Without a readable member list, the empty members would start a second cluster beside the
+        // data of a damaged or removed member.
+        Optional<String> other =
+                list.isEmpty()
+                        ? Stream.concat(
+                                        members.get().stream().map(CommandLines.Member::folder),
+                                        MemberFile.folders(dir).stream())
+                                .filter(MemberData::hasFiles)
+                                .filter(folder ->
+                                        MemberData.read(folder)
+                                                .filter(data -> data.revision() == 0)
+                                                .isEmpty())
+                                .map(folder -> String.valueOf(folder.getFileName()))
+                                .findFirst()
+                        : all.stream()
+                                .filter(data -> data.revision() > 0)
+                                .map(MemberData::name)
+                                .findFirst();
+        if (other.isPresent() && !replaceable) {
+            throw refusal(
+                    missing.contains(other.get())
+                            ? other.get() + " has its database member/snap/db, but no WAL"
+                            : "%s has data, but none is in %s"
+                                    .formatted(other.get(), String.join(" and ", missing)));
+        }
+    }
+
+    private void compare(MemberData one, MemberData other) {
+        String both = one.name() + " and " + other.name();
+        if (one.clusterId() != other.clusterId()) {
+            throw refusal(both + " have different cluster IDs");
+        }
+        if (one.memberId() == other.memberId()) {
+            throw refusal(
+                    both
+                            + " have the same member ID, as after a restore or a copy of each by itself");
+        }
+        if (!one.sharesHistoryWith(other)) {
+            throw refusal(
+                    both
+                            + " have the data of different clusters, or weren't restored from the same snapshot");
+        }
+    }
+
+    /** With swapped folders, two members would listen at each other's peer URLs. */
+    private void checkName(MemberData data) {
+        Member owner = data.list().withId(data.memberId()).orElse(null);
+        if (owner == null || owner.name().equals(data.name())) {
+            return;
+        }
+        for (CommandLines.Member other : members.get()) {
+            if (other.name().equals(owner.name()) && owner.peerUrls().contains(other.peerUrl())) {
+                throw refusal(
+                        "the folder of %s has the data of %s".formatted(data.name(), other.name()));
+            }
+        }
+    }
+
+    /** A single member needs no peer URL, so etcdutl's default one will do. */
+    private void checkUrls(MemberData data) {
+        List<CommandLines.Member> ours = members.get();
+        if (ours.size() == 1 && data.list().members().size() == 1) {
+            return;
+        }
+        List<String> own =
+                data.list().withId(data.memberId()).map(Member::peerUrls).orElse(List.of());
+        boolean found =
+                ours.stream()
+                        .anyMatch(each ->
+                                each.name().equals(data.name()) && own.contains(each.peerUrl()));
+        if (!found || data.list().members().size() != ours.size()) {
+            throw refusal(
+                    "%s was restored with other peer URLs than %s"
+                            .formatted(
+                                    data.name(),
+                                    String.join(
+                                            ",",
+                                            ours.stream()
+                                                    .map(CommandLines.Member::peerUrl)
+                                                    .toList())));
+        }
+    }
+
+    /** Forgets the data of a member that starts without any. */
+    public synchronized void expectNew(String name) {
+        known.remove(name);
+        empty.add(name);
+    }
+
+    /** Notes the data of a member that has ended, if it had none at its start. */
+    public synchronized void ended(CommandLines.Member member) {
+        if (MemberData.exists(member.folder()) && empty.remove(member.name())) {
+            MemberData.read(member.name(), member.folder())
+                    .filter(data -> !data.restored())
+                    .ifPresent(data -> known.put(member.name(), data));
+        }
+    }
+
+    /**
+     * Checks a member with data before it rejoins the running members.
+     *
+     * @throws UserException if its folder has other data than it had
+     */
+    public synchronized void checkUnchanged(CommandLines.Member member) {
+        MemberData before = known.get(member.name());
+        Optional<MemberData> now = MemberData.read(member.name(), member.folder());
+        if (now.isPresent()
+                && !(before == null ? !now.get().restored() : continues(before, now.get()))) {
+            throw refusal("the data of " + member.name() + " was replaced while other members ran");
+        }
+    }
+
+    private static boolean continues(MemberData before, MemberData now) {
+        // It may have run since it was restored, but it can't have been restored since it ran.
+        return now.justRestored()
+                ? now.equals(before)
+                : now.clusterId() == before.clusterId()
+                        && now.memberId() == before.memberId()
+                        && (before.justRestored() || now.sharesHistoryWith(before));
+    }
+
+    private UserException refusal(String why) {
+        String command =
+                "jarnetes snapshot restore FILE "
+                        + ShellSyntax.current().line(DataDirectory.naming(dir));
+        String cure =
+                "`%s` restores all of them together, from a snapshot or from the folder of a stopped member"
+                        .formatted(command.strip());
+        String cause = "etcd's members don't form one cluster: " + why;
+        return new UserException(new Failure(Failure.Kind.SPLIT, "", cause, policy.cure(cure)));
+    }
+}

@@ -1,0 +1,16 @@
+/**
+ * Lets {@code up} follow {@code etcdctl member}. {@link io.jarnetes.cluster.members.MemberStarts}
+ * is the whole surface.
+ *
+ * <p>etcd's own data says who the members are; {@code up} only adds names and client ports. A
+ * member without data begins a cluster only if there is none. Otherwise it joins, and only under an
+ * ID that has never run, because it would have forgotten that ID's votes and confirmed writes. Only
+ * {@code InterruptedRemoval} writes to a member's WAL.
+ *
+ * <p>Threads: the members' apply threads report changes, and take only the lock of {@code
+ * Membership}, under which nothing starts or stops.
+ */
+@NullMarked
+package io.jarnetes.cluster.members;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,99 @@
+package io.jarnetes.cluster.staticpods;
+
+import io.jarnetes.base.Failure;
+import io.jarnetes.cluster.components.CommandLines;
+import io.jarnetes.cluster.directory.MemberData;
+import io.jarnetes.cluster.directory.Policy;
+import io.jarnetes.cluster.manifests.Manifest;
+import io.jarnetes.cluster.manifests.Manifests;
+import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.text.GoQuote;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Rejects the options and manifests that static Pods don't support. */
+public final class ManifestRules {
+
+    private ManifestRules() {}
+
+    /**
+     * @throws UserException if these options can't be combined with static Pods
+     */
+    public static void check(UpOptions options) {
+        if (options.workers().enabled() || options.components().apiOnly() || options.temporary()) {
+            throw new UserException(
+                    "a cluster with --static-pods can't have real workers, --api-only or --temporary");
+        }
+    }
+
+    /** Why the program can't be started from this valid manifest; empty if it can. */
+    public static Optional<Failure> refusal(
+            Manifests manifests,
+            Manifest manifest,
+            String program,
+            CommandLines lines,
+            Policy policy) {
+        if (!manifest.program().matches("(/usr/local/bin/)?" + program)) {
+            return refused(
+                    "exec: %s: executable file not found in $PATH; this Pod has only %s"
+                            .formatted(GoQuote.of(manifest.program()), program));
+        }
+        // Other commands read these paths too, possibly from a different working directory.
+        boolean etcd = program.equals("etcd");
+        String flag = etcd ? Manifests.DATA_DIR : Manifests.ENCRYPTION;
+        Optional<Path> path = manifests.path(manifest, flag);
+        if (path.isEmpty() && (etcd || !manifest.flag(flag).isEmpty())) {
+            return refused("--" + flag + " and its volume must have absolute paths");
+        }
+        return path.filter(_ -> etcd)
+                .flatMap(folder -> memberRefusal(manifests, manifest, folder, lines, policy));
+    }
+
+    private static Optional<Failure> memberRefusal(
+            Manifests manifests,
+            Manifest manifest,
+            Path folder,
+            CommandLines lines,
+            Policy policy) {
+        List<CommandLines.Member> others =
+                lines.members().stream()
+                        .filter(each -> !each.name().equals(manifest.key()))
+                        .toList();
+        if (!folder.equals(manifests.dir().resolve(manifest.key()))) {
+            if (folder.endsWith("member") && MemberData.exists(folder.resolveSibling(""))) {
+                return refused(folder + " is inside a data folder of etcd; use its parent");
+            }
+            if (!MemberData.exists(folder)) {
+                String cure =
+                        "restore a snapshot into it with `etcdutl snapshot restore FILE --data-dir FOLDER`";
+                return Optional.of(
+                        new Failure(
+                                Failure.Kind.DATA_MISSING,
+                                folder.toString(),
+                                folder + " has no data for etcd",
+                                policy.cure(cure)));
+            }
+            if (others.stream().anyMatch(other -> other.folder().equals(folder))) {
+                return refused(folder + " belongs to another member");
+            }
+        }
+        String recovery = "to recover a cluster, use `jarnetes snapshot restore`";
+        return Stream.concat(
+                        Stream.of("wal-dir", "config-file"),
+                        others.isEmpty() ? Stream.<String>empty() : Stream.of("force-new-cluster"))
+                .filter(flag -> !manifest.flag(flag).isEmpty())
+                .findFirst()
+                .map(flag ->
+                        "--"
+                                + flag
+                                + " would separate this member from its data or from the others")
+                .map(cause -> new Failure(Failure.Kind.OTHER, "", cause, policy.cure(recovery)));
+    }
+
+    private static Optional<Failure> refused(String why) {
+        return Optional.of(new Failure(Failure.Kind.OTHER, why));
+    }
+}

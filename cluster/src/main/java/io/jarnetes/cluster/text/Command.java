@@ -1,0 +1,50 @@
+package io.jarnetes.cluster.text;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A command that we advise. It becomes text only when its reader's shell is known. */
+public record Command(Program program, List<String> words) {
+    public enum Program {
+        /** One of our commands that take {@code --data-dir}. */
+        JARNETES,
+        KUBECTL,
+        /** The jar's etcdctl, because the user may have no other. */
+        ETCDCTL,
+        /** Compacts etcd at the revision that it has by then. The word is the expected one. */
+        COMPACT,
+        MKDIR,
+        COPY,
+        MOVE,
+        REMOVE
+    }
+
+    public Command {
+        words = List.copyOf(words);
+    }
+
+    public static Command jarnetes(String... words) {
+        return new Command(Program.JARNETES, List.of(words));
+    }
+
+    public static Command etcdctl(String... words) {
+        return new Command(Program.ETCDCTL, List.of(words));
+    }
+
+    public static Command onFiles(Program program, Path... paths) {
+        return new Command(program, Stream.of(paths).map(Path::toString).toList());
+    }
+
+    /** The same command with more words at its end. */
+    public Command with(String... more) {
+        return new Command(program, Stream.concat(words.stream(), Stream.of(more)).toList());
+    }
+
+    /** Whether it finds the cluster through the variables of {@code jarnetes env}. */
+    public boolean needsVariables() {
+        return program == Program.KUBECTL
+                || program == Program.ETCDCTL
+                || program == Program.COMPACT;
+    }
+}

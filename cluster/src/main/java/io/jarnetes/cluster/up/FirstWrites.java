@@ -1,0 +1,49 @@
+package io.jarnetes.cluster.up;
+
+import io.jarnetes.base.Program;
+import io.jarnetes.cluster.components.Activities;
+import io.jarnetes.cluster.timeout.ProgressTimeout;
+import io.jarnetes.launcher.text.UserException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The last step of a start: waits for what controllers and nodes add to a cluster, such as the
+ * rules of the ClusterRole {@code view} and the default StorageClass. It asks whether they are at
+ * rest, because a list of objects would depend on every flag that switches something off.
+ */
+public final class FirstWrites {
+
+    private static final Duration NEW_LIMIT = Duration.ofSeconds(10);
+
+    /** An existing cluster seldom lacks anything, and its workloads may never let it rest. */
+    private static final Duration EXISTING_LIMIT = Duration.ofSeconds(2);
+
+    private static final Duration POLL = Duration.ofMillis(5);
+
+    private FirstWrites() {}
+
+    /** Returns false if time runs out first. */
+    public static boolean await(
+            List<Program> running, boolean existing, CompletableFuture<?> stop) {
+        Duration limit = existing ? EXISTING_LIMIT : NEW_LIMIT;
+        Activities activities = new Activities(running, limit);
+        ProgressTimeout timeout = new ProgressTimeout(limit);
+        try {
+            return timeout.await(
+                    POLL,
+                    () ->
+                            stop.isDone()
+                                    || (existing ? activities.atRest() : isFinished(activities)));
+        } catch (UserException e) {
+            // The informers haven't caught up within the limit.
+            return false;
+        }
+    }
+
+    /** A write that has met a conflict is at rest until its retry, but still missing. */
+    private static boolean isFinished(Activities activities) {
+        return !activities.anyQueued() && activities.atRest() && !activities.anyQueued();
+    }
+}

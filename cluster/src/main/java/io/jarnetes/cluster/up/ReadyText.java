@@ -1,0 +1,134 @@
+package io.jarnetes.cluster.up;
+
+import io.jarnetes.cluster.directory.DataDirectory;
+import io.jarnetes.cluster.manifests.Manifests;
+import io.jarnetes.cluster.text.CommandName;
+import io.jarnetes.cluster.text.ShellSyntax;
+import io.jarnetes.os.UserShell;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+
+/**
+ * The next steps that {@code up} prints for a ready or a broken cluster. They work from any folder.
+ */
+public final class ReadyText {
+
+    private static final String BOLD = "\u001b[1m";
+    private static final String PLAIN = "\u001b[0m";
+
+    private ReadyText() {}
+
+    /**
+     * @param dir the data directory, absolute
+     * @param console a whole line, or nothing
+     * @param highlighted whether to print the commands in bold
+     */
+    public static String of(
+            Path dir,
+            String console,
+            boolean detached,
+            boolean highlighted,
+            ShellSyntax syntax,
+            CommandName name) {
+        String text =
+                """
+                In %s shell:
+
+                  <%s>
+                  <kubectl get nodes>
+                  <%s etcdctl get /registry --prefix --keys-only>
+
+                %s stops everything; the next start brings it back as it was.
+                %sLogs:        %s
+                Components:  see %s%s
+                Start over:  stop, then %s
+                """;
+        return text.replace("<", highlighted ? BOLD : "")
+                .replace(">", highlighted ? PLAIN : "")
+                .formatted(
+                        detached ? "any" : "another",
+                        setVariables(dir, syntax, name),
+                        name.fromAnyFolder(syntax),
+                        detached ? command("stop", dir, syntax, name) : "Ctrl-C",
+                        console,
+                        syntax.quoted(DataDirectory.logs(dir)),
+                        command("status", dir, syntax, name),
+                        Manifests.of(dir).isPresent()
+                                ? ""
+                                : "; they are Pods in kube-system only with --static-pods",
+                        syntax.remove(dir));
+    }
+
+    public static String notReady(
+            Path dir,
+            Stall causes,
+            String console,
+            boolean inLab,
+            ShellSyntax syntax,
+            CommandName name) {
+        String connect = "";
+        if (inLab) {
+            connect = "To open a shell for these commands:\n  docker compose run --rm tools\n";
+        } else if (!causes.connects()) {
+            connect =
+                    "To connect kubectl and etcdctl:\n  %s\n"
+                            .formatted(env(" --allow-unready", dir, syntax, name));
+        }
+        return """
+
+        The cluster can't become ready:
+        %s
+
+        %s%sIt keeps running, and becomes ready after the repair. %s stops it.
+        """
+                .formatted(
+                        name.in(causes.text()),
+                        connect,
+                        inLab ? "" : console,
+                        Detached.isThisProcess() ? command("stop", dir, syntax, name) : "Ctrl-C");
+    }
+
+    /**
+     * The line for the end of the start; empty without a console.
+     *
+     * @param terminal any other output may end up in a log, so it doesn't get the token
+     */
+    public static String consoleLine(Path dir, boolean terminal) {
+        Path file = DataDirectory.consoleAddress(dir);
+        String address;
+        try {
+            address = Files.readString(file).strip();
+        } catch (IOException e) {
+            return "";
+        }
+        String hint =
+                "http://127.0.0.1:%d; open the address with its token: %s"
+                        .formatted(
+                                URI.create(address).getPort(), ShellSyntax.current().print(file));
+        return "Console:     " + (terminal ? address : hint) + "\n";
+    }
+
+    private static String command(String verb, Path dir, ShellSyntax syntax, CommandName name) {
+        return "`%s`"
+                .formatted(
+                        (name.text() + " " + verb + " " + syntax.line(DataDirectory.naming(dir)))
+                                .strip());
+    }
+
+    /** The command that connects a shell. */
+    public static String setVariables(Path dir, ShellSyntax syntax, CommandName name) {
+        return syntax.shell() == UserShell.SH
+                ? ". " + syntax.quoted(DataDirectory.envFile(dir))
+                : env("", dir, syntax, name);
+    }
+
+    private static String env(String flags, Path dir, ShellSyntax syntax, CommandName name) {
+        String shell = syntax.shell().name().toLowerCase(Locale.ROOT);
+        return syntax.evaluate(
+                "%s env%s --shell %s --data-dir %s"
+                        .formatted(name.fromAnyFolder(syntax), flags, shell, syntax.quoted(dir)));
+    }
+}

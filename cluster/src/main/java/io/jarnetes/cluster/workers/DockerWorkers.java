@@ -1,0 +1,196 @@
+package io.jarnetes.cluster.workers;
+
+import io.jarnetes.base.Program;
+import io.jarnetes.cluster.components.CommandLines;
+import io.jarnetes.cluster.directory.DataDirectory;
+import io.jarnetes.cluster.directory.Remembered;
+import io.jarnetes.cluster.directory.WorkerFiles;
+import io.jarnetes.cluster.network.BindAddress;
+import io.jarnetes.launcher.Progress;
+import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.WorkerOptions;
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.launcher.workers.Worker;
+import io.jarnetes.os.Platform;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** All that one control plane has in Docker. Without {@code --workers} it never calls Docker. */
+public final class DockerWorkers {
+
+    private final Docker docker;
+    private final Path dataDir;
+    private WorkerOptions options = WorkerOptions.NONE;
+    private String image = "";
+    private boolean fresh;
+
+    /** Null until something may have been created. */
+    private @Nullable ClusterLabel label;
+
+    public DockerWorkers(Path dataDir) {
+        this(Docker.USUAL, dataDir);
+    }
+
+    DockerWorkers(Docker docker, Path dataDir) {
+        this.docker = docker;
+        this.dataDir = dataDir;
+    }
+
+    /**
+     * Provides the image and the network.
+     *
+     * @return the options with this machine's address in that network
+     */
+    public WorkerOptions prepare(
+            WorkerOptions asked, Progress progress, CompletableFuture<Void> stop) {
+        if (asked.containers() == 0) {
+            return asked;
+        }
+        requireLocalEngine();
+        Remembered before = Remembered.read(dataDir);
+        ClusterLabel own = ClusterLabel.of(dataDir);
+        label = own;
+        fresh = !before.exists();
+        options = asked.at(provideNetwork(own, before.workers().address(), asked.isolated()));
+        if (!BindAddress.of(options.address()).isUsable()) {
+            throw unsuitable("this engine's networks are on another machine");
+        }
+        List<String> wanted = options.inContainers().stream().map(own::nameOf).toList();
+        own.containers(docker).stream()
+                .filter(name -> !wanted.contains(name))
+                .forEach(name -> docker.run("rm", "--force", name));
+        image =
+                asked.image().isEmpty()
+                        ? WorkerImage.provide(
+                                docker,
+                                System.getenv().getOrDefault("JARNETES_IMAGE", ""),
+                                DataDirectory.logs(dataDir),
+                                progress,
+                                stop)
+                        : asked.image();
+        if (docker.inspect("image", image, "{{.Id}}").isEmpty()) {
+            throw new UserException(
+                    "--worker-image %s: Docker has no such image; build or pull it first"
+                            .formatted(image));
+        }
+        return options;
+    }
+
+    private String provideNetwork(ClusterLabel own, String formerGateway, boolean isolated) {
+        WorkerNetwork network = new WorkerNetwork(docker, own, isolated);
+        if (!fresh && network.exists(formerGateway)) {
+            return formerGateway;
+        }
+        remove(own, fresh);
+        return network.create(formerGateway);
+    }
+
+    private void requireLocalEngine() {
+        if (!Platform.current().runsContainers()) {
+            throw unsuitable("this isn't Linux");
+        }
+        docker.requireEngine();
+        String engine = docker.run("info", "--format={{.OperatingSystem}} {{.SecurityOptions}}");
+        if (engine.contains("Docker Desktop")) {
+            throw unsuitable("this is Docker Desktop");
+        }
+        if (engine.contains("name=rootless") || engine.contains("name=userns")) {
+            throw new UserException(
+                    "real workers need an engine whose containers run as root, and this one is rootless or remaps users");
+        }
+    }
+
+    private static UserException unsuitable(String why) {
+        return new UserException(
+                "--workers needs Docker Engine on this Linux machine, and %s: use the lab compose/09-workers"
+                        .formatted(why));
+    }
+
+    /** The given components, and one for each container. Only {@link #program} can run those. */
+    public List<CommandLines.Line> addTo(List<CommandLines.Line> others) {
+        List<CommandLines.Line> lines = new ArrayList<>(others);
+        for (Worker worker : options.inContainers()) {
+            lines.add(new CommandLines.Line(worker.name(), worker.name(), List.of(), Map.of()));
+        }
+        return lines;
+    }
+
+    /** The program of a component, if that is a container. */
+    public Optional<Program> program(String component) {
+        for (Worker worker : options.inContainers()) {
+            if (label != null && worker.name().equals(component)) {
+                return Optional.of(
+                        new WorkerContainer(
+                                docker,
+                                label,
+                                worker,
+                                image,
+                                new WorkerFiles(dataDir).join(),
+                                options.isolated()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Removes the containers and the network. The volumes stay, with the Pods' data and images. */
+    public void close(Progress progress) {
+        release(false, progress);
+    }
+
+    /** Cleans up after a start that has failed; a first one leaves no volumes either. */
+    public void discard(Progress progress) {
+        release(fresh, progress);
+    }
+
+    private void release(boolean volumes, Progress progress) {
+        try {
+            if (label != null) {
+                remove(label, volumes);
+            }
+            label = null;
+        } catch (UserException e) {
+            progress.notice(
+                    "the workers weren't removed, and `jarnetes stop` tries again: "
+                            + e.getMessage());
+        }
+    }
+
+    /**
+     * Removes the containers and the network of a killed control plane; false if there were none.
+     */
+    public boolean removeLeftovers() {
+        if (Remembered.read(dataDir).workers().containers() == 0) {
+            return false;
+        }
+        docker.requireEngine();
+        return remove(ClusterLabel.of(dataDir), false);
+    }
+
+    private boolean remove(ClusterLabel own, boolean volumes) {
+        own.containers(docker).forEach(name -> docker.run("rm", "--force", name));
+        if (volumes) {
+            removeAll("volume", own);
+        }
+        return removeAll("network", own);
+    }
+
+    private boolean removeAll(String kind, ClusterLabel own) {
+        String found = docker.run(kind, "ls", "--quiet", own.filter());
+        found.lines().forEach(name -> docker.run(kind, "rm", name));
+        return !found.isEmpty();
+    }
+
+    /** The lines that {@code up} adds when it is ready. */
+    public static String readyText(UpOptions options) {
+        if (options.workers().containers() == 0) {
+            return "";
+        }
+        return "Then also:   docker volume rm $(docker volume ls -q %s)\n"
+                .formatted(ClusterLabel.of(options.dataDir()).filter());
+    }
+}

@@ -1,0 +1,68 @@
+package io.jarnetes.cluster.directory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.jarnetes.cluster.text.Command;
+import io.jarnetes.cluster.text.CommandName;
+import io.jarnetes.cluster.text.ShellSyntax;
+import io.jarnetes.os.UserShell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PromptTest {
+    private static Prompt prompt(UserShell shell) {
+        return new Prompt(
+                new CommandName("hack/run"),
+                List.of("--data-dir", "my lab"),
+                () -> new ShellSyntax(shell));
+    }
+
+    @Test
+    void theProgramIsNamedEverywhereButInTheUsersWords() {
+        List<Command> commands =
+                List.of(
+                        Command.etcdctl("del", "`jarnetes x"),
+                        new Command(Command.Program.COMPACT, List.of("7")));
+        assertThat(prompt(UserShell.SH).lines(commands))
+                .containsExactly(
+                        "eval \"$(hack/run env --allow-unready --data-dir 'my lab')\"",
+                        "hack/run etcdctl del '`jarnetes x'",
+                        "hack/run etcdctl compact --physical \"$(hack/run etcdctl get any -w fields | sed -n 's/^.Revision. : //p')\"");
+        assertThat(prompt(UserShell.POWERSHELL).line(commands.getLast()))
+                .isEqualTo("hack/run etcdctl compact 7 --physical");
+    }
+
+    @Test
+    void ourOwnCommandsNeedNoVariables() {
+        List<Command> commands = List.of(Command.jarnetes("status"));
+        assertThat(prompt(UserShell.CMD).lines(commands))
+                .containsExactly("hack/run status --data-dir \"my lab\"");
+        assertThat(Prompt.ofToolsShell().lines(commands)).containsExactly("jarnetes status");
+    }
+
+    @Test
+    void storedCommandsKeepTheirWords(@TempDir Path dir) throws IOException {
+        List<Command> commands =
+                List.of(
+                        Command.jarnetes("snapshot", "restore", "my lab"),
+                        Command.etcdctl("defrag"));
+        List<MemberFile.Advice> advice =
+                List.of(new MemberFile.Advice("etcd-2", false, "why", commands));
+        MemberFile.writeUnstarted(dir, advice, Policy.USUAL);
+        assertThat(MemberFile.unstarted(dir)).isEqualTo(advice);
+    }
+
+    @Test
+    void aMemberWhoseCommandsAreTextStillCounts(@TempDir Path dir) throws IOException {
+        Files.writeString(
+                dir.resolve("jarnetes.unstarted"),
+                "etcd-2\tfalse\twhy\tjarnetes member start etcd-2\n");
+        assertThat(MemberFile.unstartedVoters(dir)).isOne();
+        assertThat(MemberFile.unstarted(dir).getFirst().commands())
+                .containsExactly(Command.jarnetes("member", "start", "etcd-2"));
+    }
+}

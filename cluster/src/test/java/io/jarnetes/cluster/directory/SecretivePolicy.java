@@ -1,0 +1,17 @@
+package io.jarnetes.cluster.directory;
+
+/** The policy of a tool that has broken a cluster on purpose. */
+public record SecretivePolicy() implements Policy {
+
+    public static final String HINT = "ask for a hint";
+
+    @Override
+    public boolean explains() {
+        return false;
+    }
+
+    @Override
+    public String cure(String cure) {
+        return HINT;
+    }
+}

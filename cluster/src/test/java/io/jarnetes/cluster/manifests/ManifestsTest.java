@@ -1,0 +1,186 @@
+package io.jarnetes.cluster.manifests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ManifestsTest {
+
+    private static final String ETCD = "etcd-1";
+
+    @TempDir Path top;
+    private String folder = "my data";
+
+    private Manifests manifests() {
+        return new Manifests(top.resolve(folder));
+    }
+
+    private Path in(String name) {
+        return manifests().dir().resolve(name);
+    }
+
+    private List<String> line(String... flags) {
+        return Stream.concat(Stream.of("--data-dir=" + in(ETCD)), Stream.of(flags)).toList();
+    }
+
+    private Manifest start(String... flags) {
+        return new ManifestWriter(manifests()).update(ETCD, "etcd", line(flags));
+    }
+
+    private void edit(String old, String now) throws IOException {
+        Path file = manifests().file(ETCD);
+        assertThat(file).content().contains(old);
+        Files.writeString(file, Files.readString(file).replace(old, now));
+    }
+
+    private List<String> warnings() {
+        return warnings(true);
+    }
+
+    private List<String> warnings(boolean explains) {
+        return new ManifestReview(manifests())
+                .warnings(manifests().files(), List.of(ETCD), explains);
+    }
+
+    @Test
+    void editsCommentsAndLineEndsSurviveOtherFlags() throws IOException {
+        start("--gone=1", "--port=1", "--urls=a:1,b:1", "--v=0");
+        edit("--v=0", "--v=4 # mine\n    - --own=1");
+        edit("a:1,b:1", "b:1,c:1");
+        edit("\n", "\r\n");
+        String[] next = {"--new=$1: x", "--port=2", "--urls=a:2,b:2", "--v=2"};
+        Manifest manifest = start(next);
+        assertThat(manifests().args(manifest))
+                .containsExactlyInAnyOrderElementsOf(
+                        line("--new=$1: x", "--port=2", "--urls=b:2,c:1", "--v=4", "--own=1"));
+        assertThat(manifest.file())
+                .content()
+                .contains("# mine\r\n")
+                .doesNotContainPattern("[^\r]\n");
+        assertThat(
+                        new ManifestWriter(manifests())
+                                .describeOverrides(manifest, "etcd", line(next))
+                                .orElseThrow())
+                .contains("--v=4 instead of --v=2")
+                .doesNotContain("--own", "--port");
+        assertThat(warnings()).isEmpty();
+    }
+
+    @Test
+    void withoutExplanationsNoWarningPointsAtAWrongFlag() throws IOException {
+        start("--v=0");
+        edit("--v=0", "--cert-file=/wrong.crt");
+        Files.copy(manifests().file(ETCD), manifests().folder().resolve("etcd.bak"));
+        assertThat(warnings()).anyMatch(text -> text.contains("--cert-file"));
+        assertThat(warnings(false)).singleElement().asString().contains("etcd.bak");
+    }
+
+    @Test
+    void anOldCopyGetsThePresentPortsEvenAsJson() throws IOException {
+        String copy = start("--port=1").pod().toString();
+        start("--port=2");
+        Files.writeString(manifests().file(ETCD), copy);
+        assertThat(start("--port=2").flag("port")).containsExactly("--port=2");
+    }
+
+    @Test
+    void aMissingManifestIsNotWrittenAgain() throws IOException {
+        Files.delete(start().file());
+        assertThatThrownBy(this::start).hasMessageContaining("no manifest");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "'  hostNetwork' | '   hostNetwork' | yaml: line",
+                "kind: Pod | kind: Pods | kind: Pod",
+                "- --v=0 | '- --v: 0' | list of strings",
+                "'  volumes:' | '  volume:' | lacks the mounted volume",
+                "hostNetwork: true | volumes: [] | already set"
+            })
+    void aBrokenManifestIsRefusedAndKept(String old, String now, String error) throws IOException {
+        Files.copy(start("--v=0").file(), in("manifests/copy.yaml"));
+        edit(old, now);
+        assertThatThrownBy(this::start).hasMessageContainingAll("etcd.yaml", error);
+        assertThat(manifests().file(ETCD)).content().contains(now);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--data-dir=", " path: ", ""})
+    void theFlagOrTheVolumeChoosesTheFolder(String place) throws IOException {
+        Manifests.enable(manifests().dir(), true);
+        String first = start().text();
+        edit(place + "/var/lib/etcd-1", place + "/var/lib/etcd-10");
+        assertThat(Manifests.memberFolder(manifests().dir(), ETCD)).isEqualTo(in("etcd-10"));
+        assertThat(warnings()).hasSize(place.startsWith("--") ? 1 : 0);
+        new ManifestWriter(manifests()).useUsualFolder(ETCD);
+        assertThat(manifests().file(ETCD)).hasContent(first);
+    }
+
+    @Test
+    void aMovedDirectoryUsesItsOwnFiles() throws IOException {
+        start();
+        edit(ETCD, "restored");
+        Files.move(manifests().dir(), top.resolve("moved"));
+        folder = "moved";
+        assertThat(Manifests.memberFolder(manifests().dir(), ETCD)).isEqualTo(in("restored"));
+        assertThat(start().text()).contains("restored").doesNotContain("my data");
+    }
+
+    @Test
+    void copiesAndIdleFieldsAreReportedButEditorsFilesAreNot() throws IOException {
+        Path file = start("--v=0").file();
+        for (String name :
+                List.of("a.yaml", "etcd.yaml.bak", "etcd.yaml~", ".etcd.yaml.swp", "#etcd.yaml#")) {
+            Files.copy(file, file.resolveSibling(name));
+        }
+        Files.createFile(file.resolveSibling("4913"));
+        edit("--v=0", "--v=1\n    env: [{name: A, value: b}]");
+        edit("  hostNetwork: true\n", "");
+        assertThat(new ManifestReview(manifests()).recentEdits(start("--v=0", "--port=2")))
+                .containsExactly("--v=1 instead of --v=0");
+        assertThat(warnings())
+                .satisfiesExactly(
+                        text -> assertThat(text).startsWith("manifests/a.yaml: ignored"),
+                        text ->
+                                assertThat(text)
+                                        .endsWith(": spec.containers[0].env, spec.hostNetwork"),
+                        text -> assertThat(text).startsWith("manifests/etcd.yaml.bak: ignored"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "listen-metrics-urls, http://127.0.0.1:2, false",
+        "oidc-ca-file, /other.crt, false",
+        "bind-address, 0.0.0.0, false",
+        "listen-client-urls, 'https://127.0.0.1:1,https://127.0.0.1:2', false",
+        "listen-client-urls, https://0.0.0.0:1, false",
+        "etcd-servers, https://localhost:1, false",
+        "listen-client-urls, https://127.0.0.1:2, true",
+        "etcd-servers, http://127.0.0.1:1, true",
+        "trusted-ca-file, /other.crt, true",
+        "etcd-cafile, /other.crt, true"
+    })
+    void onlyAnEditOfAConnectionExplainsAStalledStart(String flag, String value, boolean explains)
+            throws IOException {
+        String[] usual = {
+            "--etcd-servers=https://127.0.0.1:1",
+            "--listen-client-urls=https://127.0.0.1:1",
+            "--v=0"
+        };
+        List<String> old = start(usual).flag(flag);
+        edit(old.isEmpty() ? "--v=0" : old.getFirst(), "--" + flag + "=" + value);
+        assertThat(new ManifestReview(manifests()).mayDisconnect(start(usual))).isEqualTo(explains);
+    }
+}

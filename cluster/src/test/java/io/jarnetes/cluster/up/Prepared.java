@@ -1,0 +1,22 @@
+package io.jarnetes.cluster.up;
+
+import io.jarnetes.cluster.directory.DataDirectory;
+import io.jarnetes.cluster.workers.DockerWorkers;
+import io.jarnetes.launcher.Progress;
+import io.jarnetes.launcher.UpOptions;
+import java.util.concurrent.CompletableFuture;
+
+/** Takes the steps of a start that come before the components run. */
+public final class Prepared {
+
+    private Prepared() {}
+
+    public static RunningCluster cluster(DataDirectory directory, UpOptions options) {
+        return ClusterSetup.prepare(
+                directory,
+                new StartPlan(options, StartPlan.Tools.NONE, false, false, null, null),
+                new DockerWorkers(directory.path()),
+                Progress.silent(),
+                new CompletableFuture<>());
+    }
+}

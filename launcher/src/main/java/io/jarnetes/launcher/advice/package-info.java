@@ -1,5 +1,0 @@
-/** What is wrong with a cluster, and the commands that repair it. */
-@NullMarked
-package io.jarnetes.launcher.advice;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** A challenge's data directory, and what commands may say and do there. */
-@NullMarked
-package io.jarnetes.launcher.challenge.files;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The data directory: who holds it, and which ports, processes and options belong to it. What a
- * process has written there is no longer trusted once that process has ended.
- */
-@NullMarked
-package io.jarnetes.launcher.directory;
-
-import org.jspecify.annotations.NullMarked;

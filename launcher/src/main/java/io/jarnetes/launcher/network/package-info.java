@@ -1,8 +1,0 @@
-/**
- * The names and addresses under which a control plane is reached, and {@link ApiProbe}, which asks
- * a component there.
- */
-@NullMarked
-package io.jarnetes.launcher.network;
-
-import org.jspecify.annotations.NullMarked;

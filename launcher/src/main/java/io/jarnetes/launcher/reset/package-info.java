@@ -1,5 +1,0 @@
-/** Restores the objects of a cluster to an earlier state, bypassing the API server. */
-@NullMarked
-package io.jarnetes.launcher.reset;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Time limits that also fit a slow or busy machine, and pauses that a stop cuts short. Each {@link
- * io.jarnetes.launcher.timeout.ProgressTimeout} belongs to the one thread that waits.
- */
-@NullMarked
-package io.jarnetes.launcher.timeout;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,123 @@
+package io.jarnetes.testhost;
+
+import io.jarnetes.base.probe.Tap;
+import io.jarnetes.cluster.up.ClusterParts;
+import io.jarnetes.cluster.up.RunningCluster;
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.testhost.reset.Snapshots;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The state that tests build up in one control plane: snapshots, faults, tokens and redirects. */
+public final class TestControls implements AutoCloseable {
+
+    private final RunningCluster cluster;
+    private final ClusterParts parts;
+    private final Running running;
+    private final Map<String, List<String>> stoppedNodes = new HashMap<>();
+
+    /** Null until the first fault, so that other resets don't pay for faults. */
+    private @Nullable Faults faults;
+
+    private @Nullable StandIns standIns;
+
+    /** Guards the next field. A reset holds this object's own lock, and mustn't delay a stop. */
+    private final Object opening = new Object();
+
+    private @Nullable Snapshots snapshots;
+
+    public TestControls(RunningCluster cluster) {
+        this.cluster = cluster;
+        this.parts = cluster.parts();
+        this.running = new Running(parts.running(), parts.lines(), cluster.pki());
+    }
+
+    private void requireTemporary() {
+        if (!parts.options().temporary()) {
+            throw new UserException(
+                    "only a temporary control plane can save and reset its state and move its time: start it with `up --temporary`");
+        }
+    }
+
+    private Snapshots snapshots() {
+        requireTemporary();
+        synchronized (opening) {
+            if (snapshots == null) {
+                snapshots =
+                        new Snapshots(
+                                cluster.etcdEndpoints(),
+                                cluster.insecureEtcd() ? null : cluster.pki(),
+                                parts.running());
+            }
+            return snapshots;
+        }
+    }
+
+    public void advance(Duration by) {
+        requireTemporary();
+        parts.time().advance(by);
+    }
+
+    Path kubeconfig() {
+        return cluster.kubeconfig();
+    }
+
+    Tap tap() {
+        return parts.controls().members().tap();
+    }
+
+    public synchronized Faults faults() {
+        if (faults == null) {
+            faults =
+                    new Faults(
+                            running,
+                            parts.controls().switches(),
+                            parts.overrides(),
+                            parts.time().clock());
+        }
+        return faults;
+    }
+
+    public synchronized StandIns standIns() {
+        if (standIns == null) {
+            standIns = new StandIns(running, parts.overrides(), cluster.dataDir());
+        }
+        return standIns;
+    }
+
+    public synchronized void save(String name) {
+        snapshots().save(name);
+        stoppedNodes.put(name, parts.controls().switches().stoppedNodes());
+    }
+
+    /** Restores the objects, and stops or starts nodes so that those run that ran at the save. */
+    public synchronized void reset(String name) {
+        if (faults == null) {
+            restoreObjects(name);
+        } else {
+            faults.reset(stoppedNodes.getOrDefault(name, List.of()), () -> restoreObjects(name));
+        }
+    }
+
+    private void restoreObjects(String name) {
+        snapshots().reset(name);
+        if (faults != null || standIns != null) {
+            // The next test must not get the permissions or webhooks of the last one, nor
+            // informers that are still backing off from its conversion webhook.
+            running.awaitWatches();
+        }
+    }
+
+    @Override
+    public void close() {
+        synchronized (opening) {
+            if (snapshots != null) {
+                snapshots.close();
+            }
+        }
+    }
+}

@@ -1,0 +1,259 @@
+package io.jarnetes.inspect.snapshot;
+
+import io.jarnetes.base.Invocation;
+import io.jarnetes.base.output.Sentence;
+import io.jarnetes.cluster.components.CommandLines;
+import io.jarnetes.cluster.components.ControlClient;
+import io.jarnetes.cluster.components.ControlPort;
+import io.jarnetes.cluster.components.Subprogram;
+import io.jarnetes.cluster.directory.DataDirectory;
+import io.jarnetes.cluster.directory.DirectoryLock;
+import io.jarnetes.cluster.directory.MemberData;
+import io.jarnetes.cluster.directory.MemberFile;
+import io.jarnetes.cluster.directory.MemberList;
+import io.jarnetes.cluster.directory.Policy;
+import io.jarnetes.cluster.directory.Remembered;
+import io.jarnetes.cluster.directory.Staging;
+import io.jarnetes.cluster.directory.StatusFile;
+import io.jarnetes.cluster.directory.Swap;
+import io.jarnetes.cluster.directory.TemporaryFolder;
+import io.jarnetes.cluster.observe.ObservedMember;
+import io.jarnetes.cluster.observe.Observer;
+import io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram;
+import io.jarnetes.inspect.backup.Backup;
+import io.jarnetes.inspect.backup.BackupFile;
+import io.jarnetes.inspect.backup.Steps;
+import io.jarnetes.launcher.ComponentStatus;
+import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.text.UserException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Saves and restores the cluster of a data directory, whether it runs or not. */
+public final class ClusterSnapshots {
+
+    private final Path dir;
+    private final Policy policy;
+    private final Invocation invocation;
+    private final Remembered remembered;
+    private final UpOptions options;
+    private final CommandLines lines;
+    private final EncryptionKeys keys;
+    private final boolean runs;
+
+    /**
+     * @param remembered of a directory that holds a cluster
+     */
+    public ClusterSnapshots(Path dir, Policy policy, Remembered remembered, Invocation invocation) {
+        this.dir = dir;
+        this.policy = policy;
+        this.invocation = invocation;
+        this.remembered = remembered;
+        this.options = remembered.lastStart();
+        this.lines = CommandLines.ofLastStart(dir, remembered);
+        this.keys = new EncryptionKeys(dir, remembered);
+        this.runs = DirectoryLock.isHeld(dir);
+        if (!runs && new Swap(dir).isPending()) {
+            // Finishes a restore that was killed.
+            DataDirectory.open(dir).close();
+        }
+    }
+
+    /** Returns the saved revision. */
+    public long save(Path file, Instant now) {
+        try (TemporaryFolder folder = new TemporaryFolder(invocation.env());
+                Backup backup =
+                        Backups.open(
+                                source(folder), Backup.Damage.REFUSE_WITHOUT_FLAG, invocation);
+                Steps steps = new Steps(invocation)) {
+            steps.begin("Writing " + file);
+            long revision = backup.store().position().revision();
+            Settings settings =
+                    new Settings(
+                            now.truncatedTo(ChronoUnit.SECONDS),
+                            revision,
+                            lines.members().size(),
+                            options.nodes(),
+                            options.workers().enabled(),
+                            remembered.identity());
+            SnapshotFile.write(file, backup.database(), keysFor(backup), settings, steps);
+            return revision;
+        } catch (IOException e) {
+            throw UserException.because(file + " can't be written", e);
+        }
+    }
+
+    private Path source(TemporaryFolder folder) throws IOException {
+        if (runs && prefersFolders()) {
+            invocation
+                    .err()
+                    .println(
+                            "Warning: reading the members' folders, because too few members run for a quorum");
+        } else if (runs) {
+            try {
+                return download(folder);
+            } catch (UserException e) {
+                if (invocation.stop().isDone()) {
+                    throw e;
+                }
+                invocation
+                        .err()
+                        .println(
+                                "Warning: reading the members' folders, because etcd gives no snapshot: "
+                                        + Sentence.of(e));
+            }
+        }
+        return Survivors.newest(dir, policy, lines.members(), folder, invocation);
+    }
+
+    /**
+     * Without a quorum, a member may serve no clients, or lag behind a stopped one. But if a
+     * running member's folder was deleted or replaced, only the member still has its data.
+     */
+    private boolean prefersFolders() {
+        List<String> running = new ArrayList<>(lines.voters());
+        StatusFile.read(dir).stream()
+                .filter(status -> status.state() != ComponentStatus.State.RUNNING)
+                .forEach(status -> running.remove(status.name()));
+        long voters = lines.voters().size() + MemberFile.unstartedVoters(dir);
+        return !MemberList.isQuorum(running.size(), voters)
+                && lines.members().stream()
+                        .filter(member -> running.contains(member.name()))
+                        .allMatch(member -> MemberData.isInUse(member.folder()));
+    }
+
+    private Path download(TemporaryFolder folder) {
+        Path file = folder.newFile(BackupFile.DATABASE);
+        List<String> args = new ArrayList<>(List.of("snapshot", "save", file.toString()));
+        args.add("--endpoints=" + String.join(",", lines.etcdEndpoints()));
+        if (!options.insecureEtcd()) {
+            args.add("--cacert=" + lines.pki().resolve("etcd/ca.crt"));
+            args.add("--cert=" + lines.pki().resolve("etcd/healthcheck-client.crt"));
+            args.add("--key=" + lines.pki().resolve("etcd/healthcheck-client.key"));
+        }
+        try (Steps steps = new Steps(invocation)) {
+            steps.begin("Fetching etcd's snapshot");
+            Subprogram.run(
+                    new EtcdctlProgram(InputStream.nullInputStream())::run, invocation, args);
+        }
+        return file;
+    }
+
+    private @Nullable Path keysFor(Backup backup) {
+        Optional<Path> found = keys.find(keys.lastUsed(), backup.store());
+        if (found.isPresent()) {
+            return found.get();
+        }
+        invocation
+                .err()
+                .println(
+                        "Warning: the keys in "
+                                + keys.lastUsed()
+                                + " don't decrypt all saved Secrets");
+        return Files.isReadable(keys.lastUsed()) ? keys.lastUsed() : null;
+    }
+
+    /**
+     * @param givenKeys null to find them
+     */
+    public void restore(Path source, @Nullable Path givenKeys) {
+        if (runs && options.temporary()) {
+            throw new UserException(
+                    "a temporary control plane can't be restored; start one with `jarnetes up --temporary --from FILE`");
+        }
+        ControlClient up = runs ? ControlClient.of(dir, policy, invocation, "snapshot") : null;
+        if (!runs && members().anyMatch(MemberData::isInUse)) {
+            throw new UserException(
+                    "members of etcd run on "
+                            + dir
+                            + " in processes of their own; stop them first");
+        }
+        List<Path> moved = DataDirectory.movedFolders(dir);
+        try (Staging staging = Staging.begin(dir)) {
+            long revision;
+            Optional<Path> formerKeys = Optional.empty();
+            try (SavedCluster saved = SavedCluster.open(source, invocation)) {
+                Path needed = saved.keys(keys, givenKeys, "--encryption-provider-config FILE");
+                if (runs) {
+                    saved.requireUsable(
+                            keys,
+                            needed,
+                            "stop the control plane, restore, and start it without that flag");
+                }
+                boolean others = needed != null && !EncryptionKeys.same(needed, keys.usual());
+                revision = saved.stage(staging, dir, highestRevision(), others ? needed : null);
+                saved.clearedAlarms().ifPresent(invocation.out()::println);
+                if (others) {
+                    formerKeys = keys.keepUsual();
+                }
+            }
+            if (up != null) {
+                invocation.out().println("restarting the control plane on the restored data");
+                up.send(ControlPort.RESTORE, List.of(staging.name()));
+            } else {
+                try (DataDirectory _ = DataDirectory.open(dir)) {
+                    new Swap(dir).run(staging.name());
+                }
+            }
+            report(source, revision, formerKeys);
+            for (Path folder : moved) {
+                invocation
+                        .out()
+                        .println(folder + " is untouched, but etcd's manifest no longer names it");
+            }
+        }
+    }
+
+    private Stream<Path> members() {
+        return lines.members().stream().map(CommandLines.Member::folder);
+    }
+
+    /** Members may be lost or broken, so earlier restores count too. */
+    private long highestRevision() {
+        return Stream.of(
+                        members()
+                                .flatMap(member -> MemberData.read(member).stream())
+                                .map(MemberData::revision),
+                        new Swap(dir).replaced().stream().map(Swap::revision),
+                        Stream.of(runs ? servedRevision() : 0))
+                .flatMap(revisions -> revisions)
+                .reduce(0L, Math::max);
+    }
+
+    private long servedRevision() {
+        // A member that doesn't tell counts as 0. The margin of a restore covers unknown writes.
+        try (Observer observer = Observer.of(dir)) {
+            return observer.each(observer.members(), ObservedMember::revision).stream()
+                    .reduce(0L, Math::max);
+        }
+    }
+
+    private void report(Path source, long revision, Optional<Path> formerKeys) {
+        PrintStream out = invocation.out();
+        String state = policy.expectsHealth() ? "is ready" : "has restarted";
+        out.printf(
+                "restored %s at revision %s; %s%n",
+                source, revision, runs ? "the control plane " + state : "the next start uses it");
+        new Swap(dir)
+                .replaced().stream()
+                        .filter(folder -> Swap.revision(folder) == revision)
+                        .forEach(folder ->
+                                out.printf(
+                                        "the replaced data is in %s, and can be restored from there; that of the last %s restores is kept%n",
+                                        folder, Swap.KEPT));
+        formerKeys.ifPresent(file ->
+                out.printf(
+                        "%s now has the snapshot's keys; the former ones are in %s%n",
+                        keys.usual(), file));
+    }
+}

@@ -1,0 +1,223 @@
+package io.jarnetes.inspect.snapshot;
+
+import io.jarnetes.apiserver.server.storage.codec.StoredValues;
+import io.jarnetes.base.Failure;
+import io.jarnetes.base.Invocation;
+import io.jarnetes.base.output.Sentence;
+import io.jarnetes.cluster.components.CommandLines;
+import io.jarnetes.cluster.directory.ExtraArgs;
+import io.jarnetes.cluster.directory.Remembered;
+import io.jarnetes.cluster.directory.Staging;
+import io.jarnetes.cluster.directory.Swap;
+import io.jarnetes.cluster.text.ShellSyntax;
+import io.jarnetes.cluster.up.InitialData;
+import io.jarnetes.inspect.backup.Backup;
+import io.jarnetes.inspect.backup.Steps;
+import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.text.UserException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** A backup that is to be restored, into a cluster or as a new one. */
+public final class SavedCluster implements InitialData {
+
+    /** More writes than a cluster can have had since the revision that we know of. */
+    private static final long REVISION_MARGIN = 1_000_000_000;
+
+    private final Path source;
+    private final Backup backup;
+    private final Invocation invocation;
+    private final @Nullable Settings settings;
+
+    private SavedCluster(Path source, Backup backup, Invocation invocation) throws IOException {
+        this.source = source;
+        this.backup = backup;
+        this.invocation = invocation;
+        Path entry = backup.entry(Settings.ENTRY);
+        try (InputStream in = entry == null ? null : Files.newInputStream(entry)) {
+            this.settings = in == null ? null : Settings.read(in);
+        }
+    }
+
+    /**
+     * @throws UserException if it has no Kubernetes cluster
+     */
+    public static SavedCluster open(Path source, Invocation invocation) {
+        Backup backup = Backups.open(source, Backup.Damage.REFUSE_WITHOUT_FLAG, invocation);
+        try {
+            return new SavedCluster(source, backup, invocation);
+        } catch (IOException e) {
+            backup.close();
+            throw UserException.because(source + " is damaged", e);
+        } catch (RuntimeException e) {
+            backup.close();
+            throw e;
+        }
+    }
+
+    /** The options of a new cluster, for flags that aren't given. */
+    public UpOptions over(UpOptions usual) {
+        return settings == null
+                ? usual
+                : usual.withMembers(settings.members())
+                        .withNodes(settings.workers() ? usual.nodes() : settings.nodes());
+    }
+
+    @Override
+    public String identity() {
+        return settings == null ? "" : settings.identity();
+    }
+
+    /** Says which alarms a restore clears; empty if the snapshot has none. */
+    Optional<String> clearedAlarms() {
+        List<String> alarms = backup.store().alarms();
+        return alarms.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "cleared the snapshot's alarm %s; etcd raises it again if its cause remains"
+                                .formatted(String.join(" and ", alarms)));
+    }
+
+    @Override
+    public Optional<String> fill(Path dir) {
+        EncryptionKeys keys = new EncryptionKeys(dir, Remembered.read(dir));
+        Path needed = keys(keys, null, "--kube-apiserver-arg encryption-provider-config=FILE");
+        requireUsable(keys, needed, "leave that flag out");
+        try (Staging staging = Staging.begin(dir)) {
+            stage(staging, dir, 0, needed);
+            new Swap(dir).run(staging.name());
+        }
+        return clearedAlarms();
+    }
+
+    /**
+     * Builds the restored members beside those of a data directory.
+     *
+     * @param seen the highest revision that the cluster is known to have had
+     * @param keys as {@link #keys} has chosen them
+     * @return the new revision
+     */
+    long stage(Staging staging, Path dir, long seen, @Nullable Path keys) {
+        Remembered remembered = Remembered.read(dir);
+        requireFits(remembered.lastStart());
+        long bump = REVISION_MARGIN + Math.max(0, seen - revision());
+        try (Steps steps = new Steps(invocation)) {
+            steps.begin("Writing the members' data");
+            return new RestoredMembers(dir, staging.name())
+                    .fill(
+                            backup.database(),
+                            bump,
+                            clearedAlarms().isPresent(),
+                            keys,
+                            CommandLines.ofLastStart(dir, remembered),
+                            invocation);
+        } catch (RuntimeException e) {
+            throw explained(e);
+        }
+    }
+
+    /** Only a restore reads the freelist, and etcdutl's error about it names a temporary copy. */
+    private RuntimeException explained(RuntimeException failure) {
+        Failure damage = Failure.of(failure);
+        return damage.kind() == Failure.Kind.DATA_DAMAGED
+                ? new UserException(
+                        "%s is damaged: %s; `jarnetes open %s` still shows its objects"
+                                .formatted(
+                                        source,
+                                        damage.cause(),
+                                        ShellSyntax.current().quoted(source)),
+                        failure)
+                : failure;
+    }
+
+    private long revision() {
+        return backup.store().position().revision();
+    }
+
+    private void requireFits(UpOptions options) {
+        String prefix = ExtraArgs.etcdPrefix(options.components());
+        if (backup.store().get(prefix + "/namespaces/default", 0) == null) {
+            throw new UserException(
+                    "%s has no Kubernetes cluster under %s; `jarnetes etcdutl snapshot restore` restores any etcd"
+                            .formatted(source, prefix));
+        }
+        // Pods that were only simulated would begin to run, or real ones would vanish.
+        if (settings != null && settings.workers() != options.workers().enabled()) {
+            throw new UserException(
+                    settings.workers()
+                            ? source
+                                    + " is a cluster with real workers; it needs one that is started with --workers"
+                            : source
+                                    + " is a cluster with simulated nodes, and this one has real workers");
+        }
+    }
+
+    /**
+     * Chooses the EncryptionConfiguration for the restored cluster.
+     *
+     * @param given the user's choice; null for none
+     * @param flag by which the user can choose
+     * @return null if the backup needs none
+     * @throws UserException if no known key decrypts its Secrets
+     */
+    @Nullable Path keys(EncryptionKeys keys, @Nullable Path given, String flag) {
+        Path own = given == null ? backup.encryption() : given;
+        if (own != null) {
+            try {
+                StoredValues.decryptedBy(own);
+            } catch (IOException e) {
+                throw new UserException(
+                        "the keys in %s can't be used: %s"
+                                .formatted(
+                                        given == null ? source : given,
+                                        Sentence.of(e).replaceAll("\\p{Cc}", "?")),
+                        e);
+            }
+        }
+        // A saved cluster comes back as it was, even with Secrets whose key was lost before.
+        if (own != null && given == null && settings != null) {
+            return own;
+        }
+        Optional<Path> found =
+                given == null
+                        ? keys.find(own == null ? keys.usual() : own, backup.store())
+                                .or(() -> EncryptionKeys.around(backup).filter(this::isDecryptedBy))
+                        : Optional.of(given).filter(this::isDecryptedBy);
+        if (found.isPresent() || EncryptionKeys.decrypts(StoredValues.inClear(), backup.store())) {
+            return found.orElse(null);
+        }
+        throw new UserException(
+                given != null
+                        ? "the keys in %s don't decrypt the Secrets in %s".formatted(given, source)
+                        : "%s has Secrets that no key of this cluster decrypts, so it is probably another cluster's; save that one with `jarnetes snapshot save`, which includes the keys, or name them with %s"
+                                .formatted(source, flag));
+    }
+
+    /** Fails if the API server gets the user's own file of keys, and that won't do. */
+    void requireUsable(EncryptionKeys keys, @Nullable Path needed, String advice) {
+        Path own = keys.lastUsed();
+        if (needed != null
+                && !own.equals(keys.usual())
+                && !EncryptionKeys.same(own, needed)
+                && !isDecryptedBy(own)) {
+            throw new UserException(
+                    "the API server's --encryption-provider-config is %s, which doesn't decrypt the saved Secrets; %s"
+                            .formatted(own, advice));
+        }
+    }
+
+    private boolean isDecryptedBy(Path keys) {
+        return EncryptionKeys.decrypts(keys, backup.store());
+    }
+
+    /** May be called more than once. */
+    @Override
+    public void close() {
+        backup.close();
+    }
+}

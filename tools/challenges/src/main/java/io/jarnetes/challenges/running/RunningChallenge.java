@@ -1,0 +1,193 @@
+package io.jarnetes.challenges.running;
+
+import io.jarnetes.challenges.Attempt;
+import io.jarnetes.challenges.Challenge;
+import io.jarnetes.challenges.files.ChallengeFiles;
+import io.jarnetes.challenges.format.Folder;
+import io.jarnetes.challenges.goals.Launch;
+import io.jarnetes.challenges.goals.Outcome;
+import io.jarnetes.challenges.setup.Stage;
+import io.jarnetes.cluster.components.Activities;
+import io.jarnetes.cluster.components.CommandLines;
+import io.jarnetes.cluster.components.Controls;
+import io.jarnetes.cluster.directory.DataDirectory;
+import io.jarnetes.cluster.text.ShellSyntax;
+import io.jarnetes.cluster.up.ClusterParts;
+import io.jarnetes.cluster.up.Extension;
+import io.jarnetes.cluster.up.FirstWrites;
+import io.jarnetes.cluster.up.ReadyWait;
+import io.jarnetes.cluster.up.RunningCluster;
+import io.jarnetes.console.http.Feature;
+import io.jarnetes.launcher.Progress;
+import io.jarnetes.launcher.text.UserException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** A challenge inside {@code up}: its set-up, and its checks for the console and for commands. */
+public final class RunningChallenge implements Extension {
+
+    public static final String CHECK = "check";
+    public static final String AWAIT_REST = "await-rest";
+
+    private static final Duration WORK_LIMIT = Duration.ofSeconds(20);
+
+    private final Path dir;
+    private final Challenge challenge;
+    private final Attempt attempt;
+    private final Launchers launchers;
+    private volatile Runnable restWait = () -> {};
+
+    /** Writes the scripts by which a student's shell starts our programs. */
+    public interface Launchers {
+        void write(Path folder, List<String> programs) throws IOException;
+    }
+
+    public RunningChallenge(Path dir, Launchers launchers) {
+        this.launchers = launchers;
+        this.dir = dir;
+        this.challenge = Challenge.stored(dir);
+        this.attempt =
+                Attempt.current(dir)
+                        .orElseThrow(() ->
+                                new UserException(
+                                        "the challenge's record is damaged; start it over with `jarnetes challenge reset NAME --data-dir %s`"
+                                                .formatted(ShellSyntax.current().quoted(dir))));
+    }
+
+    /** The commands that the challenge adds to the control port. */
+    public Map<String, Supplier<String>> commands() {
+        return Map.of(
+                CHECK,
+                () -> GoalLines.write(goals()),
+                AWAIT_REST,
+                () -> {
+                    restWait.run();
+                    return "";
+                });
+    }
+
+    @Override
+    public boolean needsStaticPods() {
+        return true;
+    }
+
+    @Override
+    public void launching(CommandLines.Line line) {
+        Launch.record(dir, line);
+    }
+
+    @Override
+    public boolean finishStart(RunningCluster cluster, CompletableFuture<Void> stop) {
+        ClusterParts parts = cluster.parts();
+        Controls controls = parts.controls();
+        Stage stage =
+                new Stage(
+                        dir,
+                        parts.lines(),
+                        controls.components(),
+                        controls.switches(),
+                        controls.members(),
+                        Objects.requireNonNull(parts.staticPods()),
+                        parts.running(),
+                        stop);
+        if (open(stage, cluster.readyWait(), cluster.launched(), parts.progress())) {
+            cluster.markReady();
+            parts.progress().notice(introduction());
+        }
+        return true;
+    }
+
+    /**
+     * Breaks a new cluster once it is healthy, or lets an old one come as far as it can. Returns
+     * false if it is stopped first.
+     */
+    private boolean open(Stage stage, ReadyWait ready, Instant launched, Progress shown) {
+        CompletableFuture<Void> stop = stage.stop();
+        restWait = () -> awaitRest(stage, ready, launched);
+        try {
+            // The jar or Java may have moved since the last start.
+            launchers.write(ChallengeFiles.programs(dir), ChallengeFiles.PROGRAMS);
+        } catch (IOException e) {
+            throw UserException.because("the shell's launchers can't be written", e);
+        }
+        if (ChallengeFiles.isBuilt(dir)) {
+            stage.components().ready();
+            new Settling(ready, shown).await(launched, stop, stage.staticPods()::awaitMirrors);
+        } else if (awaitHealthy(ready, launched, stop, shown)) {
+            stage.components().ready();
+            stage.staticPods().awaitMirrors(stop);
+            FirstWrites.await(stage.running(), false, stop);
+            challenge.setup().run(stage, challenge.goals());
+            if (!stop.isDone()) {
+                ChallengeFiles.markBuilt(dir);
+            }
+        }
+        return !stop.isDone();
+    }
+
+    private boolean awaitHealthy(
+            ReadyWait ready, Instant launched, CompletableFuture<Void> stop, Progress shown) {
+        try {
+            return ready.await(launched, stop, shown, ReadyWait.failWith(""));
+        } catch (UserException e) {
+            throw challenge
+                    .folder()
+                    .yaml(Folder.DEFINITION)
+                    .find("cluster")
+                    .flatMap(cluster -> cluster.find("flags"))
+                    .map(flags ->
+                            new UserException(
+                                    flags.where() + ": with these flags, " + e.getMessage(), e))
+                    .orElse(e);
+        }
+    }
+
+    private String introduction() {
+        return "this is the challenge %s, which is broken on purpose; `%s` shows the task"
+                .formatted(challenge.name(), startCommand());
+    }
+
+    /** The view for the console. */
+    public Feature view() {
+        return new ChallengeView(challenge, attempt, this::goals, System::nanoTime);
+    }
+
+    /** The command that continues after a stop, and prints the console's address. */
+    public String startCommand() {
+        return ChallengeView.command("start", dir);
+    }
+
+    /** Checks the cluster, and records a success. May take seconds. */
+    private List<Outcome> goals() {
+        // Until then, the set-up is unfinished, or a fault may not have shown again.
+        if (!Files.exists(DataDirectory.envFile(dir))) {
+            return List.of();
+        }
+        List<Outcome> goals = challenge.goals().evaluate(dir);
+        if (goals.stream().allMatch(Outcome::met)) {
+            attempt.recordSolved();
+        }
+        return goals;
+    }
+
+    /** Waits until the cluster has reacted to all changes, as far as its damage allows. */
+    private static void awaitRest(Stage stage, ReadyWait ready, Instant launched) {
+        stage.staticPods().awaitEdits();
+        Activities work = new Activities(stage.running(), WORK_LIMIT);
+        try {
+            new Settling(ready, Progress.silent())
+                    .await(launched, stage.stop(), _ -> work.awaitRest());
+        } catch (UserException _) {
+            // A cluster that is broken on purpose may never come to rest. Its goals say what is
+            // wrong.
+        }
+    }
+}

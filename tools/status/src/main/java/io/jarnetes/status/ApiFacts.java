@@ -1,0 +1,73 @@
+package io.jarnetes.status;
+
+import io.jarnetes.kubemodel.Taint;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What the API server answers. A list is empty if it can't be read. */
+public interface ApiFacts {
+    /**
+     * @param undecodable false if the value can't be decrypted
+     */
+    record Unreadable(String key, boolean undecodable, String detail) {}
+
+    /**
+     * @param frozen whether an annotation keeps a start from restoring it
+     */
+    record DamagedRole(String kind, String name, boolean missing, boolean frozen) {}
+
+    record DeadApi(String name, String service, String message) {}
+
+    record NodeState(boolean ready, boolean cordoned, boolean controlPlane, List<Taint> taints) {}
+
+    record Holder(String identity, int durationSeconds) {}
+
+    /** The API server's 401 or 403 for a component's own credentials. */
+    record Rejection(Path kubeconfig, int code, String text) {}
+
+    /**
+     * The dry runs that have failed.
+     *
+     * @param updates the components' other writes, which are tried only beside the plain Pod
+     * @param podSelector the node selector that admission gives a new Pod
+     */
+    record DryRuns(List<Trial> creations, List<Trial> updates, Map<String, String> podSelector) {}
+
+    /** Whether it answers a request that needs etcd, even with an error. */
+    boolean answers();
+
+    boolean readsSecrets();
+
+    List<Unreadable> unreadable();
+
+    List<DamagedRole> damagedRoles();
+
+    List<DeadApi> deadApis();
+
+    Map<String, NodeState> nodes();
+
+    List<String> nodesWith(Map<String, String> labels);
+
+    /** The simulated nodes whose Node is missing or isn't Ready. */
+    List<String> unreadyNodes();
+
+    /** The scheduler's messages on some Pending Pods. */
+    List<String> pendingReasons();
+
+    /** Empty if the component's Lease is ours or free. */
+    Optional<Holder> otherHolder(String component);
+
+    /** Whether the component takes part in a leader election. */
+    boolean needsLease(String component);
+
+    Optional<Rejection> rejection(String component);
+
+    List<Webhook> webhooks();
+
+    /**
+     * @param restricted whether the Pod satisfies strict rules, or is a plain one
+     */
+    DryRuns dryRuns(boolean restricted);
+}

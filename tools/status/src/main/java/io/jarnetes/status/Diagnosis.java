@@ -1,0 +1,200 @@
+package io.jarnetes.status;
+
+import io.jarnetes.cluster.advice.Cures;
+import io.jarnetes.cluster.advice.Finding;
+import io.jarnetes.cluster.directory.Prompt;
+import io.jarnetes.cluster.observe.ComponentHealth;
+import io.jarnetes.cluster.text.Command;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What is wrong with a running cluster at one moment. The layers are checked from the bottom up:
+ * certificates, etcd, the API server, and its clients. What fails above a broken layer is an
+ * effect, and not a finding of its own.
+ */
+public final class Diagnosis {
+
+    private final Findings found = new Findings();
+    private final Evidence seen;
+    private final EncryptionCheck encryption;
+
+    private Diagnosis(Evidence seen) {
+        this.seen = seen;
+        this.encryption = new EncryptionCheck(seen.cluster(), seen.etcd());
+    }
+
+    /**
+     * @param prompt writes the commands that are part of a sentence
+     */
+    public static Diagnosis of(Facts facts, Prompt prompt) {
+        Diagnosis diagnosis = new Diagnosis(Evidence.of(facts, prompt));
+        diagnosis.check();
+        return diagnosis;
+    }
+
+    /**
+     * Checks only the files in {@code pki} and, if they are intact, whether the stored values can
+     * be decrypted.
+     */
+    public static Optional<Finding> ofKeys(Facts facts) {
+        EncryptionCheck encryption = new EncryptionCheck(facts.cluster(), facts.etcd());
+        return CertificateCheck.finding(facts.cluster().certificateFaults(false))
+                .map(encryption::withLostKeys)
+                .or(() -> encryption.storedValues(false));
+    }
+
+    private void check() {
+        Optional<Finding> certificates =
+                CertificateCheck.finding(seen.cluster().certificateFaults(!table().healthy()));
+        if (certificates.isPresent()) {
+            rescueLastCopy();
+            found.add(
+                    encryption.withLostKeys(certificates.get()),
+                    seen.cluster().certificatesBlock());
+        }
+        boolean certificatesWork = !found.blocked();
+        ManifestCheck manifests = new ManifestCheck(seen, found);
+        manifests.run(certificatesWork);
+        if (!found.blocked()) {
+            checkServers();
+        } else if (certificatesWork && seen.voters().stream().noneMatch(found::explains)) {
+            // etcd doesn't depend on the other components, so their manifests can't explain its
+            // faults.
+            new MemberCheck(seen, found, new ComponentCheck(seen, found)).run();
+        }
+        if (found.isEmpty()) {
+            manifests.explainClients();
+        }
+        reportUnexplained();
+    }
+
+    /**
+     * The repair of certificates restarts etcd, so data that is only in deleted files must be saved
+     * first.
+     */
+    private void rescueLastCopy() {
+        List<String> members = seen.members();
+        if (members.stream().noneMatch(each -> seen.etcd().hasWal(each))) {
+            members.stream()
+                    .filter(seen::answers)
+                    .findFirst()
+                    .map(new MemberRepairs(seen)::rescue)
+                    .ifPresent(found::add);
+        }
+    }
+
+    private void checkServers() {
+
+        ComponentCheck components = new ComponentCheck(seen, found);
+        // Don't ask a silent API server again: each request would wait for its time-out.
+        boolean answers = seen.api().answers();
+        boolean etcdWorks = new MemberCheck(seen, found, components).run();
+        if (!found.blocked()) {
+            new EtcdRefusals(seen, found).run();
+        }
+        boolean serves = answers && etcdWorks && !found.blocked();
+        ObjectCheck objects = new ObjectCheck(seen, found);
+        encryption.run(seen, found, serves ? seen.api().unreadable() : List.of());
+        components.stopped();
+        if (serves) {
+            objects.unreadable();
+        }
+        if (serves && seen.apiIsReady()) {
+            objects.rbac();
+            AdmissionCheck admission = new AdmissionCheck(seen, found);
+            admission.tryWrites();
+            if (!table().healthy()) {
+                new LeaseCheck(seen, found).run();
+            }
+            components.crashed();
+            new NodeCheck(seen, found).run(admission.podSelector());
+            admission.deadWebhooks();
+            objects.apiServices();
+        } else {
+            components.crashed();
+        }
+        if (!etcdWorks && !found.isEmpty()) {
+            addUnexplainedAsEffects();
+        }
+    }
+
+    /**
+     * Reports what no check has explained, so that only a healthy, ready cluster has no findings.
+     */
+    private void reportUnexplained() {
+        if (found.blocked()) {
+            addUnexplainedAsEffects();
+            return;
+        }
+        List<ComponentHealth> rest = unexplained();
+        if (!rest.isEmpty()) {
+            ComponentHealth first = rest.getFirst();
+            Kind kind = seen.cluster().wasReady() ? Kind.COMPONENT_UNHEALTHY : Kind.STARTING;
+            found.add(
+                    kind.of(
+                            (seen.cluster().wasReady()
+                                            ? "%s isn't healthy (%s); its log may say why"
+                                            : "the start still waits for %s (%s)")
+                                    .formatted(first.name(), first.health()),
+                            rest.size() > 1
+                                    ? List.of(notWorking(rest.subList(1, rest.size())))
+                                    : List.of(),
+                            List.of(Cures.logs(first.component()))));
+        } else if (found.isEmpty() && !seen.cluster().wasReady()) {
+            found.add(
+                    Kind.STARTING.of(
+                            "the cluster isn't ready yet",
+                            List.of(),
+                            List.of(Command.jarnetes("env", "--wait", "60"))));
+        }
+    }
+
+    private void addUnexplainedAsEffects() {
+        List<ComponentHealth> rest = unexplained();
+        if (!rest.isEmpty()) {
+            found.addEffect(notWorking(rest));
+            rest.forEach(row -> found.explain(row.component()));
+        }
+    }
+
+    private List<ComponentHealth> unexplained() {
+        return table().rows().stream()
+                .filter(row -> !row.healthy() && !found.explains(row.component()))
+                .toList();
+    }
+
+    private static String notWorking(List<ComponentHealth> rows) {
+        return "not healthy: "
+                + String.join(", ", rows.stream().map(ComponentHealth::name).toList());
+    }
+
+    /** Everything that is wrong, the root cause first; empty for a healthy cluster. */
+    public List<Finding> findings() {
+        return List.copyOf(found.all());
+    }
+
+    /**
+     * What keeps new workloads from running although the cluster works as it was told to, such as a
+     * quota, a policy or a taint.
+     */
+    public List<String> restrictions() {
+        return List.copyOf(found.restrictions());
+    }
+
+    /** The findings that keep the cluster from becoming ready until somebody repairs it. */
+    public List<Finding> causes() {
+        return found.all().stream().filter(found::blocks).toList();
+    }
+
+    /** Drops the remarks and restrictions, except the warnings that an edit has no effect. */
+    public void dropExplanations() {
+        found.restrictions().clear();
+        table().dropRemarks();
+        seen.cluster().manifestWarnings().forEach(table()::remark);
+    }
+
+    public StatusTable table() {
+        return seen.table();
+    }
+}

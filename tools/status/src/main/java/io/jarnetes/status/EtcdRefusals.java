@@ -1,0 +1,89 @@
+package io.jarnetes.status;
+
+import io.jarnetes.cluster.advice.Finding;
+import io.jarnetes.cluster.directory.MemberList;
+import io.jarnetes.cluster.observe.Health;
+import io.jarnetes.cluster.observe.UpstreamTexts.Alarm;
+import io.jarnetes.cluster.text.Command;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds out why an etcd that runs refuses the API server: its authentication, or an alarm. */
+record EtcdRefusals(Evidence seen, Findings found) {
+
+    void run() {
+        for (String member : seen.voters()) {
+            if (seen.answers(member) && seen.fault(member).isEmpty()) {
+                seen.etcd()
+                        .denial(member)
+                        .ifPresentOrElse(this::reportDenial, () -> checkAlarms(member));
+                return;
+            }
+        }
+    }
+
+    private void checkAlarms(String member) {
+        List<Alarm> alarms = seen.etcd().alarms(member);
+        if (alarms.isEmpty()) {
+            return;
+        }
+        Optional<Alarm> corrupt =
+                alarms.stream().filter(alarm -> alarm.kind() == Health.CORRUPT).findFirst();
+        found.add(
+                corrupt.map(this::corrupt).orElseGet(() -> new FullEtcd(seen, member).finding()),
+                true);
+        seen.members().stream().filter(seen::answers).forEach(found::explain);
+    }
+
+    private void reportDenial(String refusal) {
+        Path root = seen.dir().resolve("pki").resolve("etcd/root");
+        found.add(
+                Kind.ETCD_AUTH.of(
+                        "etcd's authentication is enabled, and refuses the API server: " + refusal,
+                        List.of("the API server can't read or write objects"),
+                        seen.cluster().setup().insecureEtcd()
+                                ? List.of(Command.etcdctl("auth", "disable", "--user", "root"))
+                                : List.of(
+                                        Command.jarnetes("pki", "etcd-root"),
+                                        Command.etcdctl(
+                                                "auth",
+                                                "disable",
+                                                "--cert",
+                                                root + ".crt",
+                                                "--key",
+                                                root + ".key"))),
+                true);
+    }
+
+    /** The member is stopped first, so the others must have the quorum. */
+    private boolean canReplace(String member) {
+        List<String> voters = seen.voters();
+        return !voters.contains(member) || MemberList.isQuorum(voters.size() - 1L, voters.size());
+    }
+
+    private Finding corrupt(Alarm alarm) {
+        Optional<String> named =
+                seen.members().stream()
+                        .filter(member -> seen.answers(member) && hasId(member, alarm.member()))
+                        .findFirst();
+        List<String> effects = new ArrayList<>(List.of("etcd refuses all writes"));
+        List<Command> commands = new ArrayList<>();
+        if (named.isPresent() && canReplace(named.get())) {
+            commands.addAll(new MemberRepairs(seen).replacement(named.get()));
+        } else {
+            effects.add("if the alarm returns, only a snapshot can bring back the right data");
+        }
+        commands.add(Command.etcdctl("alarm", "disarm"));
+        return Kind.ETCD_CORRUPT.of(
+                "etcd has the alarm CORRUPT"
+                        + named.map(member -> " for the data of " + member).orElse(""),
+                effects,
+                commands);
+    }
+
+    private boolean hasId(String member, long id) {
+        return seen.listed(member).filter(entry -> entry.id() == id).isPresent();
+    }
+}

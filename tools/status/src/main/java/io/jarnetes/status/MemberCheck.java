@@ -1,0 +1,190 @@
+package io.jarnetes.status;
+
+import io.jarnetes.cluster.advice.Cures;
+import io.jarnetes.cluster.advice.Finding;
+import io.jarnetes.cluster.directory.Fault;
+import io.jarnetes.cluster.directory.MemberFile;
+import io.jarnetes.cluster.directory.MemberList;
+import io.jarnetes.cluster.observe.Conflict;
+import io.jarnetes.cluster.text.Command;
+import io.jarnetes.etcd.ctl.etcdctl.MemberReader.Listed;
+import io.jarnetes.launcher.ComponentStatus;
+import io.jarnetes.launcher.ComponentStatus.State;
+import io.jarnetes.launcher.UpOptions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds members of etcd that don't work, and decides whether the others have a quorum. */
+final class MemberCheck {
+
+    private static final String NO_QUORUM = "etcd has no quorum, so nothing can be written";
+
+    private final Evidence seen;
+    private final Findings found;
+    private final ComponentCheck components;
+    private final List<String> members = new ArrayList<>();
+
+    MemberCheck(Evidence seen, Findings found, ComponentCheck components) {
+        this.seen = seen;
+        this.found = found;
+        this.components = components;
+        for (String member : seen.members()) {
+            if (seen.status(member).state() != State.REMOVED) {
+                members.add(member);
+            }
+        }
+    }
+
+    /** Returns whether every request to etcd can expect an answer. */
+    boolean run() {
+        List<String> lost = new ArrayList<>();
+        int voters = 0;
+        int working = 0;
+        int withData = 0;
+        boolean hangs = false;
+        boolean hasLeader =
+                members.stream()
+                        .map(seen.cluster()::health)
+                        .anyMatch(row -> row.healthy() || row.isLeader());
+        for (String member : members) {
+            Set<Fault> fault = seen.fault(member);
+            boolean isolated =
+                    fault.contains(Fault.PAUSED)
+                            || (fault.contains(Fault.CUT_OFF) && members.size() > 1);
+            boolean hasData = found.explains(member) || !hasLostData(member);
+            if (!hasData) {
+                lost.add(member);
+            }
+            if (!seen.etcd().learners().contains(member)) {
+                voters++;
+                withData += hasData ? 1 : 0;
+                // A member that only fails its clients still votes, and then there is a leader.
+                boolean disconnected = !hasLeader && found.isMisconfigured(member);
+                working += seen.runs(member) && !isolated && !disconnected ? 1 : 0;
+                hangs |= isolated;
+            }
+        }
+        // Members that `up` doesn't run may make up the quorum.
+        boolean quorum =
+                MemberList.isQuorum(working, voters)
+                        || (hasLeader && seen.etcd().list().size() > members.size());
+        if (!lost.isEmpty() && !MemberList.isQuorum(withData, voters)) {
+            found.add(new MemberRepairs(seen).restore(lost), true);
+            members.forEach(found::explain);
+            return false;
+        }
+        checkStopped(lost, quorum, quorum ? effectWithMajority(hasLeader, hangs) : NO_QUORUM);
+        checkUnstarted(voters, hasLeader);
+        if (found.isEmpty()) {
+            checkAgreement();
+        }
+        checkListEntries();
+        return quorum && hasLeader && !hangs;
+    }
+
+    private boolean hasLostData(String member) {
+        ComponentStatus status = seen.status(member);
+        if (status.state() == State.RUNNING
+                || !Set.of(Fault.KILLED).containsAll(seen.fault(member))) {
+            return false;
+        }
+        return status.state() == State.STOPPED
+                ? !seen.etcd().hasWal(member)
+                : seen.failureKind(member).isAboutData();
+    }
+
+    /** A majority that runs may still be electing, or be unable to connect. */
+    private static String effectWithMajority(boolean hasLeader, boolean hangs) {
+        if (!hasLeader) {
+            return "etcd has no leader at the moment, so nothing can be written";
+        }
+        return hangs
+                ? "etcd has its quorum, but some requests of the API server time out"
+                : "etcd has its quorum, but tolerates one failure fewer";
+    }
+
+    private void checkStopped(List<String> lost, boolean quorum, String effect) {
+        for (String member : members) {
+            if (!lost.contains(member)) {
+                components.onPurpose(member, effect, !quorum);
+                components.crashed(member, effect, !quorum);
+            }
+        }
+        // Replacements come last, because they need the quorum that the repairs above restore.
+        for (String member : lost) {
+            found.explain(member);
+            found.add(new MemberRepairs(seen).replace(member, effect), !quorum);
+        }
+    }
+
+    /** Reads the record of {@code up}: without a quorum, a restarted member serves no clients. */
+    private void checkUnstarted(int voters, boolean hasLeader) {
+        List<MemberFile.Advice> unstarted = seen.etcd().unstarted();
+        for (MemberFile.Advice advice : unstarted) {
+            long added = unstarted.stream().filter(each -> !each.learner()).count();
+            boolean blocks = !hasLeader && !MemberList.isQuorum(voters, voters + added);
+            String effect =
+                    advice.learner()
+                            ? "the learner has no copy of the data yet"
+                            : "etcd counts it as a failed member";
+            found.add(
+                    Kind.MEMBER_UNSTARTED.of(
+                            advice.cause(),
+                            List.of(blocks ? NO_QUORUM : effect),
+                            advice.commands()),
+                    blocks);
+        }
+    }
+
+    private void checkAgreement() {
+        for (String member : members) {
+            if (seen.answers(member) && seen.etcd().hasLostItsFolder(member)) {
+                reportSplit(new MemberRepairs(seen).rescue(member));
+                return;
+            }
+        }
+        Optional<Conflict> conflict = seen.etcd().conflict(members);
+        if (conflict.isPresent()) {
+            reportSplit(new MemberRepairs(seen).disagreement(conflict.get()));
+        }
+    }
+
+    private void reportSplit(Finding finding) {
+        seen.table().split();
+        members.forEach(found::explain);
+        found.add(finding);
+    }
+
+    private void checkListEntries() {
+        for (String member : members) {
+            Listed entry = seen.listed(member).orElse(null);
+            if (entry == null) {
+                continue;
+            }
+            if (entry.learner() && seen.answers(member)) {
+                Command promote =
+                        Command.etcdctl("member", "promote", Long.toHexString(entry.id()));
+                seen.table()
+                        .remark(
+                                "%s is a learner, and has no vote until `%s`"
+                                        .formatted(member, seen.prompt().line(promote)));
+            }
+            String own = seen.etcd().member(member).peerUrl();
+            List<String> urls = entry.peerUrls();
+            // A single member needs no peer URL.
+            if (seen.etcd().list().size() > 1
+                    && !urls.isEmpty()
+                    && !urls.contains(own)
+                    && !urls.contains(own.replace(UpOptions.LOOPBACK, "localhost"))) {
+                found.add(
+                        Kind.MEMBER_URL.of(
+                                "etcd has the peer URL %s for %s, which listens at %s"
+                                        .formatted(urls.getFirst(), member, own),
+                                List.of("the other members can't connect to it"),
+                                List.of(Cures.updateMember(entry.id(), own))));
+            }
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package io.jarnetes.status;
+
+import io.jarnetes.cluster.components.Switches;
+import io.jarnetes.cluster.observe.Health;
+import io.jarnetes.cluster.observe.HealthCheck;
+import io.jarnetes.cluster.observe.UpstreamTexts;
+import io.jarnetes.cluster.text.Command;
+import io.jarnetes.kubemodel.Taint;
+import io.jarnetes.status.ApiFacts.NodeState;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Finds simulated nodes that aren't ready, and reasons why no node can take a new Pod. */
+record NodeCheck(Evidence seen, Findings found) {
+
+    /**
+     * @param selector the node selector that admission gives a new Pod
+     */
+    void run(Map<String, String> selector) {
+        if (!seen.healthy(HealthCheck.NODES)
+                && seen.cluster().health(HealthCheck.NODES).state() == Health.NOT_READY
+                && seen.runs(Switches.NODES)
+                && seen.cluster().wasReady()) {
+            reportUnready();
+        }
+        List<String> open = new ArrayList<>();
+        List<String> obstacles = new ArrayList<>();
+        for (Map.Entry<String, NodeState> each : seen.api().nodes().entrySet()) {
+            NodeState node = each.getValue();
+            List<String> own = obstacles(each.getKey(), node);
+            if (node.ready() && own.isEmpty()) {
+                open.add(each.getKey());
+            } else if (node.ready() && !node.controlPlane()) {
+                obstacles.addAll(own);
+            }
+        }
+        if (open.isEmpty()) {
+            if (!obstacles.isEmpty()) {
+                notePending(String.join(", ", obstacles));
+            }
+        } else if (!selector.isEmpty()
+                && Collections.disjoint(open, seen.api().nodesWith(selector))) {
+            notePending(
+                    "admission gives them the node selector %s, which no node has"
+                            .formatted(selector));
+        } else if (seen.api().pendingReasons().stream()
+                .anyMatch(why -> UpstreamTexts.hasFullNodes(why, open.size()))) {
+            // Reading the scheduler's message is cheaper than counting all Pods.
+            notePending("every node has as many Pods as it can take");
+        }
+    }
+
+    private void reportUnready() {
+        found.explain(Switches.NODES);
+        Set<String> listed = seen.api().nodes().keySet();
+        List<String> causes =
+                seen.api().unreadyNodes().stream()
+                        .filter(name -> !found.explains(name))
+                        .map(name ->
+                                "the Node "
+                                        + name
+                                        + (listed.contains(name) ? " isn't Ready" : " was deleted"))
+                        .toList();
+        if (!causes.isEmpty()) {
+            found.add(
+                    Kind.NODE_UNREADY.of(
+                            String.join("; ", causes),
+                            List.of(
+                                    "no Pod is scheduled there; like a kubelet, a simulated node registers when it starts"),
+                            List.of(Command.jarnetes("member", "restart", Switches.NODES))));
+        }
+    }
+
+    /** What keeps Pods off a node, except the taints that the node controller manages. */
+    private static List<String> obstacles(String name, NodeState node) {
+        List<String> causes = new ArrayList<>();
+        if (node.cordoned()) {
+            causes.add(name + " is cordoned");
+        }
+        for (Taint taint : node.taints()) {
+            if (taint.hard()
+                    && !taint.key()
+                            .matches(
+                                    "node\\.kubernetes\\.io/(not-ready|unreachable|unschedulable)")) {
+                causes.add(name + " has the taint " + taint.key() + ":" + taint.effect());
+            }
+        }
+        return causes;
+    }
+
+    private void notePending(String why) {
+        found.addRestriction("new Pods stay Pending: " + why);
+    }
+}

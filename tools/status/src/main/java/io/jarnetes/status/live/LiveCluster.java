@@ -1,0 +1,204 @@
+package io.jarnetes.status.live;
+
+import io.jarnetes.cluster.components.CommandLines;
+import io.jarnetes.cluster.directory.DataDirectory;
+import io.jarnetes.cluster.directory.ExtraArgs;
+import io.jarnetes.cluster.directory.Fault;
+import io.jarnetes.cluster.directory.FaultFile;
+import io.jarnetes.cluster.directory.LabContainer;
+import io.jarnetes.cluster.directory.Policy;
+import io.jarnetes.cluster.directory.StatusFile;
+import io.jarnetes.cluster.keys.ClusterPki;
+import io.jarnetes.cluster.keys.EncryptionFiles;
+import io.jarnetes.cluster.manifests.Manifest;
+import io.jarnetes.cluster.manifests.ManifestReview;
+import io.jarnetes.cluster.manifests.ManifestWriter;
+import io.jarnetes.cluster.manifests.Manifests;
+import io.jarnetes.cluster.observe.ComponentHealth;
+import io.jarnetes.cluster.observe.HealthCheck;
+import io.jarnetes.cluster.observe.Observer;
+import io.jarnetes.launcher.ComponentStatus;
+import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.node.StaticPod;
+import io.jarnetes.pki.PkiCheck;
+import io.jarnetes.status.ClusterFacts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/** Asks the components for their health, and reads the data directory. */
+record LiveCluster(Observer observer, Path dir, Policy policy) implements ClusterFacts {
+
+    @Override
+    public Setup setup() {
+        UpOptions options = observer.options();
+        return new Setup(
+                options.insecureEtcd(),
+                options.apiserverPort() == UpOptions.usual(dir).apiserverPort(),
+                observer.elsewhere() || LabContainer.isIndicatedBy(System.getenv()),
+                options.workers().enabled(),
+                options.workers().addons(),
+                Stream.of("deployment", "replicaset")
+                        .filter(name -> !ExtraArgs.enablesController(options.components(), name))
+                        .toList());
+    }
+
+    @Override
+    public Instant now() {
+        return Instant.now();
+    }
+
+    @Override
+    public boolean wasReady() {
+        return observer.once("was ready", () -> exists(DataDirectory.envFile(dir)));
+    }
+
+    private List<ComponentHealth> rows() {
+        return observer.once("rows", new HealthCheck(observer)::rows);
+    }
+
+    @Override
+    public List<String> components() {
+        return rows().stream().map(ComponentHealth::name).toList();
+    }
+
+    @Override
+    public ComponentHealth health(String component) {
+        return rows().get(components().indexOf(component));
+    }
+
+    @Override
+    public List<StatusFile.Entry> ended() {
+        return observer.once("ended", () -> StatusFile.entries(dir)).stream()
+                .filter(entry ->
+                        entry.status().state() != ComponentStatus.State.RUNNING
+                                || !entry.status().lastReason().isEmpty())
+                .toList();
+    }
+
+    @Override
+    public Map<String, Set<Fault>> faults() {
+        return observer.once("faults", () -> FaultFile.faults(dir));
+    }
+
+    @Override
+    public boolean exists(Path file) {
+        return Files.exists(file);
+    }
+
+    @Override
+    public long modifiedMillis(Path file) {
+        return file.toFile().lastModified();
+    }
+
+    @Override
+    public boolean hasOwnContext() {
+        try {
+            return Files.readAllLines(dir.resolve("pki/admin.kubeconfig"))
+                    .contains("current-context: jarnetes");
+        } catch (IOException e) {
+            // An unreadable kubeconfig is reported elsewhere. Its repair restores our entries.
+            return false;
+        }
+    }
+
+    @Override
+    public List<PkiCheck.Fault> certificateFaults(boolean thorough) {
+        List<PkiCheck.Fault> faults = thorough ? pki().faults(true) : Observer.result(quickCheck());
+        // Check again, in case a key and its certificate were being replaced.
+        for (PkiCheck.Fault fault : faults) {
+            pki().directory().awaitReplacement(fault.owner());
+        }
+        return faults.isEmpty() ? faults : pki().faults(true);
+    }
+
+    CompletableFuture<List<PkiCheck.Fault>> quickCheck() {
+        return observer.begin("certificates", () -> pki().faults(false));
+    }
+
+    @Override
+    public boolean certificatesBlock() {
+        return !pki().blockingFaults(true).isEmpty();
+    }
+
+    private ClusterPki pki() {
+        return new ClusterPki(observer.options(), observer.lines());
+    }
+
+    @Override
+    public KeyFiles keyFiles() {
+        return observer.once(
+                "key files",
+                () -> {
+                    EncryptionFiles files = EncryptionFiles.of(dir);
+                    boolean elsewhere = !files.inUse().startsWith(dir) && observer.elsewhere();
+                    return new KeyFiles(
+                            files.inUse(), files.usual(), elsewhere, files.isCheckedByApiServer());
+                });
+    }
+
+    @Override
+    public KeyContent keyContent() {
+        EncryptionFiles files = EncryptionFiles.of(dir);
+        String fault = EncryptionFiles.fault(files.inUse()).orElse("");
+        return new KeyContent(fault, files.onlySecrets(), !files.keys().isEmpty());
+    }
+
+    @Override
+    public List<String> staticPods() {
+        return Manifests.of(dir).isEmpty()
+                ? List.of()
+                : observer.lines().all().stream()
+                        .filter(CommandLines.Line::hasManifest)
+                        .map(CommandLines.Line::component)
+                        .toList();
+    }
+
+    private List<Manifest> manifests() {
+        return observer.once("manifests", new Manifests(dir)::files);
+    }
+
+    @Override
+    public StaticPod staticPod(String component) {
+        Manifests all = new Manifests(dir);
+        Manifest manifest = Manifests.chosen(manifests()).get(component);
+        Path file = manifest == null ? all.file(component) : manifest.file();
+        Path healthy = all.lastHealthy(component);
+        if (manifest == null || !manifest.isValid()) {
+            String why = all.whyUnusable(component);
+            return new StaticPod(file, healthy, why, List.of(), false, false, false);
+        }
+        ManifestReview review = new ManifestReview(all);
+        List<String> edits = review.recentEdits(manifest);
+        return new StaticPod(
+                file,
+                healthy,
+                "",
+                edits,
+                !edits.isEmpty() && review.changesAccess(manifest),
+                !edits.isEmpty() && review.mayDisconnect(manifest),
+                manifest.lacksEncryption());
+    }
+
+    @Override
+    public List<String> manifestWarnings() {
+        return Manifests.of(dir)
+                .map(all ->
+                        new ManifestReview(all)
+                                .warnings(manifests(), staticPods(), policy.explains()))
+                .orElse(List.of());
+    }
+
+    @Override
+    public Optional<String> overrides(String component) {
+        return Optional.ofNullable(Manifests.chosen(manifests()).get(component))
+                .flatMap(new ManifestWriter(new Manifests(dir))::describeOverrides);
+    }
+}

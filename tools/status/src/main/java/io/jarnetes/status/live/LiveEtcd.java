@@ -1,0 +1,189 @@
+package io.jarnetes.status.live;
+
+import io.jarnetes.apiserver.server.storage.codec.StoredValues;
+import io.jarnetes.cluster.components.CommandLines;
+import io.jarnetes.cluster.directory.DataDirectory;
+import io.jarnetes.cluster.directory.MemberData;
+import io.jarnetes.cluster.directory.MemberFile;
+import io.jarnetes.cluster.directory.Policy;
+import io.jarnetes.cluster.keys.EncryptionFiles;
+import io.jarnetes.cluster.keys.UnreadableValues;
+import io.jarnetes.cluster.members.OneCluster;
+import io.jarnetes.cluster.observe.Conflict;
+import io.jarnetes.cluster.observe.ObservedMember;
+import io.jarnetes.cluster.observe.Observer;
+import io.jarnetes.cluster.observe.UpstreamTexts;
+import io.jarnetes.cluster.observe.UpstreamTexts.EtcdError;
+import io.jarnetes.etcd.ctl.client.ClientException;
+import io.jarnetes.etcd.ctl.etcdctl.MemberReader;
+import io.jarnetes.etcd.ctl.etcdctl.MemberReader.Status;
+import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.os.Folders;
+import io.jarnetes.status.EtcdFacts;
+import io.jarnetes.text.pem.TlsException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Asks etcd's members, and reads their folders.
+ *
+ * @param outside see {@link LiveFacts#diagnose}
+ */
+record LiveEtcd(Observer observer, Path dir, boolean outside) implements EtcdFacts {
+    private ObservedMember observed(String name) {
+        return observer.member(name).orElseThrow();
+    }
+
+    @Override
+    public CommandLines.Member member(String name) {
+        return observed(name).member();
+    }
+
+    @Override
+    public List<String> learners() {
+        return observer.members().stream()
+                .map(ObservedMember::name)
+                .filter(observer.lines()::isLearner)
+                .toList();
+    }
+
+    @Override
+    public List<MemberReader.Listed> list() {
+        List<MemberReader.Listed> list = List.of();
+        long newest = -1;
+        // A member that is cut off may have an old list.
+        for (ObservedMember member : observer.members()) {
+            long applied = member.status().map(Status::applied).orElse(0L);
+            if (applied > newest && !member.list().isEmpty()) {
+                newest = applied;
+                list = member.list();
+            }
+        }
+        return list;
+    }
+
+    @Override
+    public List<MemberFile.Advice> unstarted() {
+        return MemberFile.unstarted(dir);
+    }
+
+    @Override
+    public List<UpstreamTexts.Alarm> alarms(String member) {
+        return observed(member).alarms();
+    }
+
+    @Override
+    public long revision(String member) {
+        return observed(member).revision();
+    }
+
+    @Override
+    public Optional<Conflict> conflict(List<String> members) {
+        return outside
+                ? Conflict.among(members.stream().map(this::observed).toList())
+                : Optional.empty();
+    }
+
+    @Override
+    public Optional<String> denial(String member) {
+        return observed(member).deniesApiServer();
+    }
+
+    @Override
+    public Space space(String member) {
+        ObservedMember asked = observed(member);
+        return new Space(asked.status().map(Status::databaseBytes).orElse(0L), asked.quotaBytes());
+    }
+
+    @Override
+    public Content content(String member, boolean scan) {
+        Map<String, Integer> sizes = new TreeMap<>();
+        try {
+            MemberReader etcd = observed(member).asApiServer();
+            if (scan) {
+                etcd.scan("", stored -> sizes.put(stored.name(), stored.bytes()));
+            }
+            String key = observer.etcdPrefix() + "/health";
+            EtcdError older = ObservedMember.errorOf(() -> etcd.value(key, revision(member) - 1));
+            return new Content(older == EtcdError.COMPACTED, sizes, "");
+        } catch (ClientException | TlsException e) {
+            return new Content(false, Map.of(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    @Override
+    public Optional<List<Undecrypted>> undecrypted() {
+        try (UnreadableValues values = new UnreadableValues(observer, EncryptionFiles.of(dir))) {
+            return Optional.of(values.find().stream().map(LiveEtcd::describe).toList());
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Undecrypted describe(UnreadableValues.Item item) {
+        StoredValues.Encoding encoding = StoredValues.encoding(item.stored().value());
+        String provider = encoding.encrypted() ? encoding.provider() : "";
+        return new Undecrypted(item.key(), provider, encoding.keyName(), item.isLost());
+    }
+
+    @Override
+    public boolean hasWal(String member) {
+        return MemberData.exists(member(member).folder());
+    }
+
+    @Override
+    public boolean hasLostItsFolder(String member) {
+        Path folder = member(member).folder();
+        // A member closes its database for a moment to defragment it, and when it stops.
+        return outside
+                ? !MemberData.isInUse(folder)
+                        && observed(member).healthNow().isHealthy()
+                        && !MemberData.isInUse(folder)
+                : !hasWal(member);
+    }
+
+    @Override
+    public long storedRevision(String member) {
+        return MemberData.read(member(member).folder()).map(MemberData::revision).orElse(0L);
+    }
+
+    @Override
+    public List<String> storedMajority() {
+        OneCluster folders = new OneCluster(dir, Policy.USUAL, observer.lines()::members);
+        try {
+            return observer.once("majority", folders::majority).stream()
+                    .map(CommandLines.Member::name)
+                    .toList();
+        } catch (UserException noMajority) {
+            return List.of();
+        }
+    }
+
+    @Override
+    public long storedIndex(Path folder) {
+        return MemberData.hasKeys(folder) ? MemberData.appliedIndex(folder) : -1;
+    }
+
+    @Override
+    public List<Path> folders() {
+        return MemberFile.folders(dir);
+    }
+
+    @Override
+    public List<Path> snapshots() {
+        try (Stream<Path> files = Folders.list(DataDirectory.snapshots(dir))) {
+            return files.filter(file -> file.toString().endsWith(".zip"))
+                    .sorted(Comparator.comparingLong(file -> file.toFile().lastModified()))
+                    .toList();
+        } catch (IOException e) {
+            // The folder exists only once a snapshot was saved.
+            return List.of();
+        }
+    }
+}

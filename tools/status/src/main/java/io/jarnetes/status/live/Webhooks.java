@@ -1,0 +1,100 @@
+package io.jarnetes.status.live;
+
+import io.jarnetes.cluster.directory.Policy;
+import io.jarnetes.cluster.network.Answer;
+import io.jarnetes.cluster.observe.Observer;
+import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.net.dial.SocketDialer;
+import io.jarnetes.status.Webhook;
+import io.jarnetes.status.Webhook.Obstacle;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Lists the admission webhooks, and looks whether their servers can answer. */
+record Webhooks(Observer observer, Policy policy) {
+    private static final String GROUP = "/apis/admissionregistration.k8s.io/v1/";
+    private static final String MUTATING = GROUP + "mutatingwebhookconfigurations";
+    private static final String MUTATING_BINDINGS = GROUP + "mutatingadmissionpolicybindings";
+    private static final String VALIDATING = GROUP + "validatingwebhookconfigurations";
+
+    static final List<String> PATHS =
+            List.of(
+                    MUTATING,
+                    VALIDATING,
+                    MUTATING_BINDINGS,
+                    GROUP + "validatingadmissionpolicybindings");
+
+    private static final String ON_LOOPBACK = "https://(localhost|127\\.0\\.0\\.1):(\\d+)(/.*)?";
+
+    List<Webhook> all() {
+        List<Webhook> all = new ArrayList<>();
+        for (String path : List.of(MUTATING, VALIDATING)) {
+            String kind = path.substring(GROUP.length(), path.length() - 1);
+            for (ObjectNode configuration : observer.get(path).items()) {
+                for (JsonNode webhook : Trees.items(configuration, "webhooks")) {
+                    all.add(check(kind, Trees.name(configuration), webhook));
+                }
+            }
+        }
+        return all;
+    }
+
+    private Webhook check(String kind, String owner, JsonNode tree) {
+        String url = Trees.text(tree, "clientConfig", "url");
+        String namespace = Trees.text(tree, "clientConfig", "service", "namespace");
+        String service = Trees.text(tree, "clientConfig", "service", "name");
+        Obstacle obstacle = Obstacle.NONE;
+        if (!Trees.text(tree, "failurePolicy").equals("Ignore")
+                && !Trees.items(tree, "rules").isEmpty()) {
+            obstacle = url.isEmpty() ? checkService(namespace, service) : checkUrl(url);
+        }
+        String target = url.isEmpty() ? namespace + "/" + service : url;
+        return new Webhook(kind, owner, Trees.text(tree, "name"), target, obstacle);
+    }
+
+    private Obstacle checkService(String namespace, String name) {
+        // The API server doesn't validate these names, so they may be illegal in a URL.
+        if (!(namespace + name).matches("[a-z0-9-]+")) {
+            return Obstacle.NO_SERVICE;
+        }
+        Answer service =
+                observer.get("/api/v1/namespaces/%s/services/%s".formatted(namespace, name));
+        if (service.code() == 404) {
+            return Obstacle.NO_SERVICE;
+        }
+        Answer slices =
+                observer.get(
+                        "/apis/discovery.k8s.io/v1/namespaces/%s/endpointslices?labelSelector=kubernetes.io%%2Fservice-name%%3D%s"
+                                .formatted(namespace, name));
+        boolean served =
+                slices.items().stream()
+                        .flatMap(slice -> Trees.items(slice, "endpoints").stream())
+                        .anyMatch(endpoint ->
+                                endpoint.path("conditions").path("ready").asBoolean(true));
+        return served
+                        || !slices.ok()
+                        || Trees.text(service.json(), "spec", "type").equals("ExternalName")
+                ? Obstacle.NONE
+                : Obstacle.NO_ENDPOINTS;
+    }
+
+    /** Tests only loopback URLs. Other hosts may look different from the API server's network. */
+    private Obstacle checkUrl(String url) {
+        Matcher parts = Pattern.compile(ON_LOOPBACK).matcher(url);
+        if (observer.elsewhere() || !parts.matches() || !policy.allowsCalls()) {
+            return Obstacle.NONE;
+        }
+        try {
+            SocketDialer.tcp(parts.group(1), Integer.parseInt(parts.group(2)), observer.limit())
+                    .close();
+            return Obstacle.NONE;
+        } catch (IOException | IllegalArgumentException e) {
+            return Obstacle.CLOSED_PORT;
+        }
+    }
+}
