@@ -23,7 +23,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The section "Never" of ARCHITECTURE.md, with its numbers. */
+/** The section "Never" of docs/dev/modules.md, with its numbers. */
 @AnalyzeClasses(
         packages = "io.jarnetes",
         importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.NoTestJars.class})
@@ -268,15 +268,6 @@ class ArchitectureTest {
                             "io.jarnetes.node..");
 
     @ArchTest
-    static final ArchRule never7NobodyImportsTheLauncher =
-            noClasses()
-                    .that()
-                    .resideOutsideOfPackage("io.jarnetes.launcher..")
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAPackage("io.jarnetes.launcher..");
-
-    @ArchTest
     static final ArchRule never7PkiImportsOnlyText =
             noClasses()
                     .that()
@@ -296,6 +287,10 @@ class ArchitectureTest {
                             "io.jarnetes.pki..",
                             "io.jarnetes.launcher..",
                             "io.jarnetes.inspect.open",
+                            "io.jarnetes.cluster..",
+                            "io.jarnetes.status..",
+                            "io.jarnetes.challenges..",
+                            "io.jarnetes.testhost..",
                             "io.jarnetes.etcd.server..",
                             "io.jarnetes.apiserver.server..",
                             "io.jarnetes.controllermanager..",

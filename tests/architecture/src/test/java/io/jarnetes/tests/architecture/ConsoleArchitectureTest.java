@@ -8,21 +8,12 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
-/** The rules of ARCHITECTURE.md for the console. */
+/** The rules of docs/dev/modules.md for the console. */
 @AnalyzeClasses(
         packages = "io.jarnetes",
         importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.NoTestJars.class})
 class ConsoleArchitectureTest {
     private static final String CONSOLE = "io.jarnetes.console..";
-
-    @ArchTest
-    static final ArchRule onlyTheLauncherImportsIt =
-            noClasses()
-                    .that()
-                    .resideOutsideOfPackages(CONSOLE, "io.jarnetes.launcher..")
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAPackage(CONSOLE);
 
     /** Of the API server it uses only what decodes stored values. */
     @ArchTest

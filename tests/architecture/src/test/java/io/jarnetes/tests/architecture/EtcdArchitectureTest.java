@@ -7,7 +7,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
-/** The rules of ARCHITECTURE.md for etcd's extras and for gRPC. */
+/** The rules of docs/dev/modules.md for etcd's extras and for gRPC. */
 @AnalyzeClasses(
         packages = "io.jarnetes",
         importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.NoTestJars.class})
@@ -21,10 +21,13 @@ class EtcdArchitectureTest {
     };
 
     @ArchTest
-    static final ArchRule onlyTheLauncherImportsTheExtras =
+    static final ArchRule onlyThoseThatStartEtcdImportTheExtras =
             noClasses()
                     .that()
-                    .resideOutsideOfPackages("io.jarnetes.etcd.extras..", "io.jarnetes.launcher..")
+                    .resideOutsideOfPackages(
+                            "io.jarnetes.etcd.extras..",
+                            "io.jarnetes.cluster..",
+                            "io.jarnetes.launcher..")
                     .should()
                     .dependOnClassesThat()
                     .resideInAPackage("io.jarnetes.etcd.extras..");

@@ -1,6 +1,7 @@
 package io.jarnetes.tests.architecture;
 
 import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
@@ -13,8 +14,9 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.dependencies.Slice;
 
-/** The rules of ARCHITECTURE.md for the launcher and for inspect. */
+/** The rules of docs/dev/modules.md for the packages of the launcher, the cluster and the tools. */
 @AnalyzeClasses(
         packages = "io.jarnetes",
         importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.NoTestJars.class})
@@ -24,8 +26,9 @@ class LauncherArchitectureTest {
             named("Launcher|ControlPlane|Repeater|install\\.\\w+Rehearsal");
 
     /** Users compile against these, so they can't move below the packages that need them. */
-    private static final DescribedPredicate<HasName> RELEASED_VALUES =
-            named("(Up|Worker|Component)Options|ComponentStatus|Progress|workers\\.Worker");
+    static final DescribedPredicate<HasName> RELEASED_VALUES =
+            named(
+                    "(Up|Worker|Component)Options|ComponentStatus|Progress|workers\\.Worker|text\\.UserException");
 
     private static DescribedPredicate<HasName> named(String names) {
         // An array's name begins with "[L", and every enum has an array of its values.
@@ -62,6 +65,15 @@ class LauncherArchitectureTest {
                     .resideInAPackage("io.jarnetes.launcher.cli..");
 
     @ArchTest
-    static final ArchRule never14InspectHasNoCycles =
-            slices().matching("io.jarnetes.inspect.(**)").should().beFreeOfCycles();
+    static final ArchRule never14ClusterAndToolsHaveNoCycles =
+            slices().matching("io.jarnetes.(**)")
+                    .that(
+                            describe(
+                                    "are in the cluster or a tool",
+                                    (Slice slice) ->
+                                            slice.getNamePart(1)
+                                                    .matches(
+                                                            "(cluster|inspect|status|challenges|testhost)\\b.*")))
+                    .should()
+                    .beFreeOfCycles();
 }

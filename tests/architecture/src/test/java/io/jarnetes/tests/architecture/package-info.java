@@ -1,5 +1,5 @@
 /**
- * Checks that the code follows the rules of {@code ARCHITECTURE.md}, and that the manual's
+ * Checks that the code follows the rules of {@code docs/dev/modules.md}, and that the manual's
  * references exist.
  */
 @NullMarked
