@@ -151,6 +151,10 @@ public final class MemberFile {
 
     /** Earlier releases have stored text. Then a start is advised, whose error has the rest. */
     private static List<Command> commands(List<String> fields) {
+        if (fields.get(3).isEmpty()) {
+            // The policy has withheld them.
+            return List.of();
+        }
         List<Command> commands = new ArrayList<>();
         for (String field : fields.subList(3, fields.size())) {
             List<String> words = new ArrayList<>(List.of(field.split(BETWEEN_WORDS, -1)));

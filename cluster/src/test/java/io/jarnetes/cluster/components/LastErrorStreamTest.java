@@ -110,7 +110,7 @@ class LastErrorStreamTest {
                                 + " is "
                                 + log);
         assertThat(Files.readString(log))
-                .contains("yesterday", "IllegalStateException", "at io.jarnetes.launcher.");
+                .contains("yesterday", "IllegalStateException", "at io.jarnetes.cluster.");
     }
 
     @Test

@@ -210,7 +210,7 @@ class MembershipTest {
         set(started(2, "etcd-2", lines.apiserverUrl()));
         said.add(notices.getFirst());
         said.add(membership.nameHint().orElseThrow());
-        said.add(MemberFile.unstarted(dir).getFirst().toString());
+        assertThat(MemberFile.unstarted(dir).getFirst().commands()).isEmpty();
         for (String text : said) {
             assertThat(text)
                     .contains(SecretivePolicy.HINT)
