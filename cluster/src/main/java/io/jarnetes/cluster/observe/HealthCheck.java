@@ -55,9 +55,9 @@ public record HealthCheck(Observer observer) {
             String detail = member.contact().late() ? ApiProbe.noAnswerIn(observer.limit()) : "";
             return ComponentHealth.of(member.name(), member.health(), detail, url);
         }
-        Boolean leads = member.status().map(own -> own.leader() == own.id()).orElse(null);
+
         return new ComponentHealth(
-                member.name(), member.health(), "", leads, member.version(), url);
+                member.name(), member.health(), "", member.leads(), member.version(), url);
     }
 
     private ComponentHealth apiserver() {

@@ -137,6 +137,11 @@ public record ObservedMember(Observer observer, CommandLines.Member member) {
         return health(contactAgain(), this::quorumReadAgain);
     }
 
+    boolean leads() {
+        return status().map(own -> own.leader() == own.id())
+                .orElseGet(() -> metric("etcd_server_is_leader") == 1);
+    }
+
     String version() {
         return status().map(Status::version)
                 .orElseGet(() ->

@@ -1,0 +1,79 @@
+package io.jarnetes.cluster.observe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.jarnetes.cluster.up.ClusterSetup;
+import io.jarnetes.cluster.up.RunningCluster;
+import io.jarnetes.cluster.up.StartPlan;
+import io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram;
+import io.jarnetes.launcher.Commands;
+import io.jarnetes.launcher.ComponentOptions;
+import io.jarnetes.launcher.Progress;
+import io.jarnetes.launcher.UpOptions;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class ObserverTest {
+
+    private static RunningCluster start(UpOptions options) {
+        UpOptions small =
+                options.withMembers(1)
+                        .withNodes(0)
+                        .withComponents(new ComponentOptions(true, Map.of()));
+        return ClusterSetup.start(
+                new StartPlan(small, StartPlan.Tools.NONE),
+                Progress.silent(),
+                new CompletableFuture<>());
+    }
+
+    @Test
+    void aMemberThatRefusesAnonymousCallsStillShowsItsRoleAndVersion(@TempDir Path dir)
+            throws Exception {
+        try (RunningCluster cluster = start(UpOptions.ephemeral(dir).withInsecureEtcd());
+                Observer observer = Observer.of(dir)) {
+            cluster.stopComponent("kube-apiserver");
+            for (String words : List.of("user add root:secret", "auth enable")) {
+                String line =
+                        words
+                                + " --command-timeout=5m --dial-timeout=5m --endpoints="
+                                + cluster.etcdEndpoints().getFirst();
+                assertThat(
+                                Commands.run(
+                                                new EtcdctlProgram(InputStream.nullInputStream()),
+                                                line.split(" "))
+                                        .status())
+                        .isZero();
+            }
+            ObservedMember member = observer.members().getFirst();
+            assertThat(member.status()).isEmpty();
+            assertThat(member.leads()).isTrue();
+            assertThat(member.version()).startsWith("3.");
+        }
+    }
+
+    @Test
+    @Timeout(300)
+    void aMemberThatEndsDuringARoundIsNotWaitedFor(@TempDir Path dir) {
+        try (RunningCluster cluster = start(UpOptions.ephemeral(dir));
+                Observer observer = Observer.of(dir, Duration.ofHours(1))) {
+            ObservedMember member = observer.members().getFirst();
+            assertThat(member.health()).isEqualTo(Health.OK);
+            cluster.stopComponent("kube-apiserver");
+            cluster.stopComponent("etcd-1");
+
+            assertThat(member.list()).isEmpty();
+            assertThat(member.deniesApiServer()).isEmpty();
+            assertThat(member.health()).as("the first answer").isEqualTo(Health.OK);
+            assertThat(member.healthNow()).isEqualTo(Health.SILENT);
+        }
+    }
+}
