@@ -129,6 +129,15 @@ final class Chains {
                                 + name);
     }
 
+    /** Has no reason of its own, because the JDK would then send another alert. */
+    static final class UnknownAuthorityException extends CertificateException {
+        private static final long serialVersionUID = 1;
+
+        private UnknownAuthorityException(String message) {
+            super(message, refused(message).getCause());
+        }
+    }
+
     /** One search for chains. */
     private final class Search {
         private final List<X509Certificate> intermediates;
@@ -185,7 +194,8 @@ final class Chains {
                 return null;
             }
             return failure == null
-                    ? refused("x509: certificate signed by unknown authority" + hint)
+                    ? new UnknownAuthorityException(
+                            "x509: certificate signed by unknown authority" + hint)
                     : failure;
         }
 

@@ -4,6 +4,8 @@ import io.netty.handler.ssl.OpenSslCertificateException;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.internal.tcnative.CertificateVerifier;
 import java.net.Socket;
+import java.security.cert.CertPathValidatorException;
+import java.security.cert.CertPathValidatorException.BasicReason;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLEngine;
@@ -27,12 +29,12 @@ final class GoAlerts extends X509ExtendedTrustManager {
                 : trust;
     }
 
-    private static int code(CertificateException refusal) {
-        String text = String.valueOf(refusal.getMessage());
-        if (text.startsWith("x509: certificate signed by unknown authority")) {
+    static int code(CertificateException refusal) {
+        if (refusal instanceof Chains.UnknownAuthorityException) {
             return CertificateVerifier.X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY;
         }
-        return text.startsWith("x509: certificate has expired")
+        return refusal.getCause() instanceof CertPathValidatorException cause
+                        && cause.getReason() == BasicReason.EXPIRED
                 ? CertificateVerifier.X509_V_ERR_CERT_HAS_EXPIRED
                 : CertificateVerifier.X509_V_ERR_CERT_REJECTED;
     }

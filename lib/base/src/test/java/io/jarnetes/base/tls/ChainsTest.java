@@ -1,10 +1,13 @@
 package io.jarnetes.base.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.jarnetes.base.tls.Chains.Purpose;
 import io.jarnetes.tests.support.OpenSsl;
 import io.jarnetes.text.pem.Pem;
+import io.netty.internal.tcnative.CertificateVerifier;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -67,6 +70,24 @@ class ChainsTest {
                 .startsWith("x509: certificate has expired or is not yet valid: current time ")
                 .contains(" is after ");
         assertThat(refusal(Duration.ofDays(-1), "direct")).contains(" is before ");
+    }
+
+    @Test
+    void theAlertTellsAnExpiryFromAnUnknownAuthority() {
+        assertThat(alert(Duration.ofDays(10), "direct"))
+                .isEqualTo(CertificateVerifier.X509_V_ERR_CERT_HAS_EXPIRED);
+        assertThat(alert(Duration.ZERO, "leaf"))
+                .isEqualTo(CertificateVerifier.X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY);
+    }
+
+    private static int alert(Duration later, String name) {
+        Chains chains =
+                new Chains(List.of(certificate("root")), Clock.offset(Clock.systemUTC(), later));
+        List<X509Certificate> shown = List.of(certificate(name));
+        assumeTrue(io.netty.handler.ssl.OpenSsl.isAvailable(), "the codes come from BoringSSL");
+        return GoAlerts.code(
+                assertThrows(
+                        CertificateException.class, () -> chains.verify(shown, Purpose.CLIENT)));
     }
 
     @Test

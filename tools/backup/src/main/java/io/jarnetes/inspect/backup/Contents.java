@@ -4,10 +4,12 @@ import io.jarnetes.inspect.InspectException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -54,6 +56,9 @@ final class Contents {
     private final String source;
     private final Map<String, RuntimeException> refusals = new LinkedHashMap<>();
 
+    /** The refusals of files that can't be a newer backup, and so deserve no warning. */
+    private final Set<RuntimeException> harmless = new HashSet<>();
+
     Contents(String source) {
         this.source = source;
     }
@@ -65,6 +70,16 @@ final class Contents {
         }
     }
 
+    void refuse(String name, FileKind kind, @Nullable Path file) {
+        var reason = new InspectException(name + " " + Advice.naming(file, kind.refusal));
+        if (kind == FileKind.RAFT_SNAPSHOT
+                && !refusals.containsKey(name)
+                && refusals.size() < REFUSAL_LIMIT) {
+            harmless.add(reason);
+        }
+        refuse(name, reason);
+    }
+
     private Stream<Map.Entry<String, RuntimeException>> unread() {
         return Stream.concat(failures.entrySet().stream(), refusals.entrySet().stream());
     }
@@ -74,8 +89,8 @@ final class Contents {
         List<String> all =
                 unread().filter(each ->
                                 chosen.stream().noneMatch(found -> found.overlaps(each.getKey())))
+                        .filter(each -> !harmless.contains(each.getValue()))
                         .map(each -> String.valueOf(each.getValue().getMessage()))
-                        .filter(why -> !why.endsWith(FileKind.RAFT_SNAPSHOT.refusal))
                         .toList();
         return all.size() <= NAMED
                 ? all

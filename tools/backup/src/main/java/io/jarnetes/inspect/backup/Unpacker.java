@@ -165,9 +165,7 @@ final class Unpacker {
             }
         } else if (named || kind.mayBeBackup(in.name, large, file != null)) {
             if (large ? kind.isKnown() : kind != FileKind.UNKNOWN) {
-                contents.refuse(
-                        in.name,
-                        new InspectException(in.name + " " + Advice.naming(file, kind.refusal)));
+                contents.refuse(in.name, kind, file);
                 return;
             }
             contents.refuse(in.name, new DamageException(in.name + " " + FileKind.UNKNOWN.refusal));

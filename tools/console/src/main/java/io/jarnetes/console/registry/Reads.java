@@ -34,7 +34,7 @@ final class Reads {
                                     new ConsoleException(
                                             Code.FUTURE_REVISION,
                                             "etcd hasn't reached that revision yet");
-                            case UNAVAILABLE ->
+                            case DAMAGED, UNAVAILABLE ->
                                     new ConsoleException(Code.UNAVAILABLE, Follower.explained(e));
                         };
                     }

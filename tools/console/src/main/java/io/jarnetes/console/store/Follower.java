@@ -86,7 +86,7 @@ public final class Follower implements AutoCloseable {
     private void failed(ReadException e) {
         if (e.reason() == Reason.COMPACTED) {
             loadedAt = 0;
-        } else if (e.reason() == Reason.UNAVAILABLE && ++failures > 1) {
+        } else if (e.reason() != Reason.FUTURE_REVISION && ++failures > 1) {
             // The first failure may only be the change to another member.
             mirror.report(Mirror.UNREACHABLE, explained(e));
         }
@@ -95,7 +95,7 @@ public final class Follower implements AutoCloseable {
     /** Says what to do about a store that can't be read. */
     public static String explained(ReadException e) {
         String error = String.valueOf(e.getMessage());
-        if (error.startsWith("the database is damaged")) {
+        if (e.reason() == Reason.DAMAGED) {
             return error;
         }
         boolean refused =

@@ -48,9 +48,12 @@ public final class Expression {
         EvaluationException error = result.error();
         if (error != null) {
             throw new ExpressionException(
-                    error instanceof CostLimitException
-                            ? ExpressionException.Kind.CALL_LIMIT
-                            : ExpressionException.Kind.EVALUATION,
+                    switch (error) {
+                        case CostLimitException _ -> ExpressionException.Kind.CALL_LIMIT;
+                        case EvaluationException.NoSuchOverload _ ->
+                                ExpressionException.Kind.NO_OVERLOAD;
+                        default -> ExpressionException.Kind.EVALUATION;
+                    },
                     error.getMessage());
         }
         return Objects.requireNonNull(result.value());

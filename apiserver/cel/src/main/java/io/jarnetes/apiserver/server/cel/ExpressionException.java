@@ -10,6 +10,8 @@ public final class ExpressionException extends Exception {
         COMPILATION,
         /** Evaluation failed with these values, as for a missing field. */
         EVALUATION,
+        /** Evaluation failed because of the types of these values. */
+        NO_OVERLOAD,
         /** The expression alone exceeds the limit for one. */
         CALL_LIMIT,
         /** All expressions together exceed the budget; no further ones are evaluated. */

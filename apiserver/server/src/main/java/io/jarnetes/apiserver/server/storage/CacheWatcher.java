@@ -161,10 +161,7 @@ final class CacheWatcher implements ObjectWatch {
                 || (queue.peekLast() instanceof WatchEvent.Change last
                         && last.object().revision() == lost)) {
             queue.clear();
-            fail(
-                    new StorageException(
-                            StorageException.Kind.EXPIRED,
-                            "too old resource version: the client has read its events too slowly"));
+            fail(new TooOldException("the client has read its events too slowly"));
         }
         ended = true;
     }

@@ -379,10 +379,7 @@ final class Cacher implements EtcdFeed.Sink {
 
     @Override
     public void onReset() {
-        StorageException cause =
-                new StorageException(
-                        StorageException.Kind.EXPIRED,
-                        "too old resource version: the cache was reloaded");
+        StorageException cause = new TooOldException("the cache was reloaded");
         drop(false).forEach(watcher -> watcher.fail(cause));
     }
 

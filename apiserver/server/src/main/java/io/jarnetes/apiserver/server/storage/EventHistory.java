@@ -1,6 +1,5 @@
 package io.jarnetes.apiserver.server.storage;
 
-import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,9 +74,7 @@ final class EventHistory {
     /** The changes after a revision that a watch sees; EXPIRED if they are no longer kept. */
     List<WatchEvent> since(long revision, Selection selection) {
         if (revision < floor) {
-            throw new StorageException(
-                    StorageException.Kind.EXPIRED,
-                    "too old resource version: " + revision + " (" + floor + ")");
+            throw new TooOldException(revision + " (" + floor + ")");
         }
         List<WatchEvent> missed = new ArrayList<>();
         for (CacheEvent event : events) {

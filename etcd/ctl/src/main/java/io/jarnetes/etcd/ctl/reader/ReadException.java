@@ -9,6 +9,7 @@ public final class ReadException extends RuntimeException {
     public enum Reason {
         COMPACTED,
         FUTURE_REVISION,
+        DAMAGED,
         UNAVAILABLE
     }
 
@@ -27,6 +28,11 @@ public final class ReadException extends RuntimeException {
                             ? Reason.FUTURE_REVISION
                             : Reason.UNAVAILABLE;
         }
+    }
+
+    ReadException(Reason reason, String text) {
+        super(text, null, false, false);
+        this.reason = reason;
     }
 
     /** Returns only if the read failed because etcd's user lacks a permission. */

@@ -93,6 +93,7 @@ public final class SnapshotReader implements StoreReader {
             return work.get();
         } catch (CorruptFileException e) {
             throw new ReadException(
+                    ReadException.Reason.DAMAGED,
                     "the database is damaged: "
                             + e.found()
                             + "; with --salvage, `open`, `console` and `registry` read what is intact");

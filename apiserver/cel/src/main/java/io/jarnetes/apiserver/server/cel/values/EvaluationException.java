@@ -11,8 +11,17 @@ public class EvaluationException extends Exception {
         super(message, null, false, false);
     }
 
+    /** The arguments fit no signature of the function or operator. */
+    public static final class NoSuchOverload extends EvaluationException {
+        private static final long serialVersionUID = 1;
+
+        private NoSuchOverload() {
+            super("no such overload");
+        }
+    }
+
     public static EvaluationException noSuchOverload() {
-        return new EvaluationException("no such overload");
+        return new NoSuchOverload();
     }
 
     public static EvaluationException noSuchKey(Object key) {

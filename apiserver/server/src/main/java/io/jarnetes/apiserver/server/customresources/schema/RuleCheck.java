@@ -194,14 +194,13 @@ public final class RuleCheck {
                             + "': no further validation rules will be run due to call cost exceeds"
                             + " limit for rule: "
                             + rule.shown();
-            default ->
-                    why.startsWith("no such overload")
-                            ? "'"
-                                    + why
-                                    + "': call arguments did not match a supported operator,"
-                                    + " function or macro signature for rule: "
-                                    + rule.shown()
-                            : why + " evaluating rule: " + rule.shown();
+            case NO_OVERLOAD ->
+                    "'"
+                            + why
+                            + "': call arguments did not match a supported operator,"
+                            + " function or macro signature for rule: "
+                            + rule.shown();
+            default -> why + " evaluating rule: " + rule.shown();
         };
     }
 
@@ -222,7 +221,7 @@ public final class RuleCheck {
                     !made.isEmpty() && made.indexOf('\n') < 0 && made.length() <= MAX_MESSAGE_BYTES;
             return fits ? made : rule.rule().complaint();
         } catch (ExpressionException e) {
-            if (e.kind() == Kind.EVALUATION) {
+            if (e.kind() == Kind.EVALUATION || e.kind() == Kind.NO_OVERLOAD) {
                 return rule.rule().complaint();
             }
             budget.spend(Long.MAX_VALUE);

@@ -6,6 +6,7 @@ import io.jarnetes.apiserver.server.errors.ApiStatus;
 import io.jarnetes.apiserver.server.errors.StatusCause;
 import io.jarnetes.apiserver.server.errors.StatusDetails;
 import io.jarnetes.apiserver.server.storage.StoredObject;
+import io.jarnetes.apiserver.server.storage.TooOldException;
 import io.jarnetes.apiserver.server.storage.UnreadableValueException;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import io.jarnetes.apiserver.server.tree.Meta;
@@ -91,6 +92,6 @@ final class StorageErrors {
             return new ApiException(
                     new ApiStatus(410, "Expired", CONTINUE_EXPIRED, null, e.continueToken()));
         }
-        return ApiException.expired(message.startsWith("too old") ? message : LIST_EXPIRED);
+        return ApiException.expired(e instanceof TooOldException ? message : LIST_EXPIRED);
     }
 }
