@@ -20,6 +20,10 @@ public record Cures(Path dir, Predicate<Path> exists) {
         return Command.jarnetes("member", "start", name);
     }
 
+    public static Command restartApiServer() {
+        return Command.jarnetes("member", "restart", "kube-apiserver");
+    }
+
     public static Command addMember(String name, String peerUrl, boolean learner) {
         Command add = Command.etcdctl("member", "add", name, "--peer-urls=" + peerUrl);
         return learner ? add.with("--learner") : add;

@@ -40,7 +40,6 @@ final class Supervised {
     /** The run that hasn't ended yet, even if it was asked to. */
     private @Nullable Component run;
 
-    private volatile ComponentStatus status;
     private volatile StatusFile.Entry entry;
     private @Nullable Failure failure;
     private long beganNanos;
@@ -53,8 +52,8 @@ final class Supervised {
         this.launch = launch;
         this.backOff = backOff;
         this.listener = listener;
-        this.status = new ComponentStatus(name, State.STOPPED, 0, "", null);
-        this.entry = new StatusFile.Entry(status, null);
+        this.entry =
+                new StatusFile.Entry(new ComponentStatus(name, State.STOPPED, 0, "", null), null);
     }
 
     String name() {
@@ -62,7 +61,7 @@ final class Supervised {
     }
 
     ComponentStatus status() {
-        return status;
+        return entry.status();
     }
 
     StatusFile.Entry entry() {
@@ -82,7 +81,7 @@ final class Supervised {
         if (run == null) {
             begin(null);
         }
-        return status.state() == State.RUNNING || run == null;
+        return status().state() == State.RUNNING || run == null;
     }
 
     /** Like {@link #start}, but marks the component as failed instead of throwing. */
@@ -104,24 +103,24 @@ final class Supervised {
      * @param last the failure that this run follows by itself; null if somebody starts it
      */
     private void begin(@Nullable Failure last) {
-        int restarts = status.restarts() + (status.state() == State.WAITING ? 1 : 0);
+        int restarts = status().restarts() + (status().state() == State.WAITING ? 1 : 0);
         Component begun = launch.get();
         run = begun;
         failure = last;
         beganNanos = System.nanoTime();
         // A new member with a removed one's name starts without its restarts and errors.
         set(
-                status.state() == State.REMOVED
+                status().state() == State.REMOVED
                         ? new ComponentStatus(name, State.RUNNING, 0, "", null)
                         : new ComponentStatus(
-                                name, State.RUNNING, restarts, status.lastReason(), null));
+                                name, State.RUNNING, restarts, status().lastReason(), null));
         begun.ended().whenComplete((_, _) -> ended(begun));
     }
 
     /** Lets the present run go on, but cancels all restarts. */
     synchronized void retire() {
-        if (status.state() == State.RUNNING || status.state() == State.WAITING) {
-            set(State.STOPPED, status.lastReason(), null);
+        if (status().state() == State.RUNNING || status().state() == State.WAITING) {
+            set(State.STOPPED, status().lastReason(), null);
         }
     }
 
@@ -142,7 +141,7 @@ final class Supervised {
     private synchronized void ended(Component ended) {
         run = null;
         notifyAll();
-        if (status.state() == State.STOPPED) {
+        if (status().state() == State.STOPPED) {
             return;
         }
         Failure why = ended.failure();
@@ -158,7 +157,7 @@ final class Supervised {
 
     /** Marks a member of etcd that doesn't run as removed from its cluster. */
     synchronized void removed() {
-        if (status.state() != State.REMOVED) {
+        if (status().state() != State.REMOVED) {
             set(State.REMOVED, "the member has been permanently removed from the cluster", null);
             listener.notice(name + " was removed from etcd's cluster, so it isn't restarted");
         }
@@ -170,7 +169,7 @@ final class Supervised {
         set(State.WAITING, failure.text(), Instant.now().plus(pause));
         listener.notice(
                 "%s; restarting it in %d s".formatted(ended.exitMessage(), pause.toSeconds()));
-        ComponentStatus waiting = status;
+        ComponentStatus waiting = status();
         // A platform thread, because virtual ones may wait long on the busy machine that has ended
         // the component.
         Thread.ofPlatform().name(name + "-restart").daemon().start(() -> restart(waiting, pause));
@@ -179,10 +178,10 @@ final class Supervised {
     /** Restarts it after the pause, unless somebody has started or stopped it meanwhile. */
     private synchronized void restart(ComponentStatus waiting, Duration pause) {
         try {
-            waitWhile(() -> status.equals(waiting), pause);
-            if (status.equals(waiting)) {
+            waitWhile(() -> status().equals(waiting), pause);
+            if (status().equals(waiting)) {
                 begin(failure);
-                listener.notice("restarted %s (restart %d)".formatted(name, status.restarts()));
+                listener.notice("restarted %s (restart %d)".formatted(name, status().restarts()));
             }
         } catch (InterruptedException | RuntimeException | Error e) {
             fail(Failure.of(e), name + " can't be restarted: " + Sentence.of(e));
@@ -198,11 +197,10 @@ final class Supervised {
     }
 
     private void set(State state, String reason, @Nullable Instant restartAt) {
-        set(new ComponentStatus(name, state, status.restarts(), reason, restartAt));
+        set(new ComponentStatus(name, state, status().restarts(), reason, restartAt));
     }
 
     private synchronized void set(ComponentStatus next) {
-        status = next;
         entry = new StatusFile.Entry(next, failure);
         notifyAll();
         listener.changed();

@@ -1,14 +1,15 @@
 package io.jarnetes.cluster.members;
 
 import io.jarnetes.base.Failure;
+import io.jarnetes.cluster.advice.Cures;
 import io.jarnetes.cluster.components.CommandLines;
 import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.MemberData;
 import io.jarnetes.cluster.directory.MemberFile;
 import io.jarnetes.cluster.directory.MemberList;
 import io.jarnetes.cluster.directory.Policy;
+import io.jarnetes.cluster.directory.Prompt;
 import io.jarnetes.cluster.directory.Swap;
-import io.jarnetes.cluster.text.ShellSyntax;
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.launcher.text.UserException;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -58,7 +60,7 @@ public final class OneCluster {
      * @throws UserException if they don't form one cluster
      */
     public synchronized List<MemberData> checkAll() {
-        List<MemberData> all = read();
+        List<MemberData> all = read(_ -> true);
         requireAgreement(all);
         checkMissing(all);
         all.stream().filter(MemberData::justRestored).forEach(this::checkUrls);
@@ -69,11 +71,12 @@ public final class OneCluster {
         return all;
     }
 
-    private List<MemberData> read() {
+    private List<MemberData> read(Predicate<MemberData> counts) {
         List<MemberData> all =
                 members.get().stream()
                         .filter(member -> MemberData.exists(member.folder()))
                         .flatMap(member -> MemberData.read(member.name(), member.folder()).stream())
+                        .filter(counts)
                         .toList();
         return all.stream()
                 .filter(data -> all.stream().noneMatch(other -> hasRemoved(other, data)))
@@ -89,10 +92,11 @@ public final class OneCluster {
     /**
      * The members that agree with most of those whose data can be read. None may be running.
      *
+     * @param counts false for data that is to be ignored
      * @throws UserException if there is data, but no such majority
      */
-    public List<CommandLines.Member> majority() {
-        List<MemberData> all = read();
+    public List<CommandLines.Member> majority(Predicate<MemberData> counts) {
+        List<MemberData> all = read(counts);
         List<MemberData> most = all.stream().filter(one -> agreesWithMost(one, all)).toList();
         requireAgreement(most.isEmpty() ? all : most);
         List<String> names = most.stream().map(MemberData::name).toList();
@@ -249,12 +253,10 @@ public final class OneCluster {
     }
 
     private UserException refusal(String why) {
-        String command =
-                "jarnetes snapshot restore FILE "
-                        + ShellSyntax.current().line(DataDirectory.naming(dir));
+        String command = Prompt.of(dir).line(Cures.restore("FILE"));
         String cure =
                 "`%s` restores all of them together, from a snapshot or from the folder of a stopped member"
-                        .formatted(command.strip());
+                        .formatted(command);
         String cause = "etcd's members don't form one cluster: " + why;
         return new UserException(new Failure(Failure.Kind.SPLIT, "", cause, policy.cure(cure)));
     }

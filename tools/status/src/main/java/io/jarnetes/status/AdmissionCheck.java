@@ -53,7 +53,7 @@ final class AdmissionCheck {
             // The API server creates missing system namespaces when it starts.
             Command command =
                     first.refusal().by() == Refuser.MISSING_NAMESPACE
-                            ? Command.jarnetes("member", "restart", "kube-apiserver")
+                            ? Cures.restartApiServer()
                             : Cures.logs("kube-apiserver");
             found.add(
                     Kind.WRITE_REFUSED.of(

@@ -62,7 +62,7 @@ record ComponentCheck(Evidence seen, Findings found) {
                 Kind.COMPONENT_FAILED.of(
                         name + " has ended: " + seen.lastError(name),
                         List.of(effect),
-                        List.of(Cures.logs(name), Command.jarnetes("member", "start", name))),
+                        List.of(Cures.logs(name), Cures.startMember(name))),
                 needed && (failed || status.restarts() >= CRASH_LOOP_RESTARTS));
     }
 

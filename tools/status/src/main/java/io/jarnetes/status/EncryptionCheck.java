@@ -1,5 +1,6 @@
 package io.jarnetes.status;
 
+import io.jarnetes.cluster.advice.Cures;
 import io.jarnetes.cluster.advice.Finding;
 import io.jarnetes.cluster.text.Command;
 import io.jarnetes.status.ApiFacts.Unreadable;
@@ -52,13 +53,15 @@ record EncryptionCheck(ClusterFacts cluster, EtcdFacts etcd) {
         String effect = "the API server can't start with this file";
         if (!files().inUse().equals(files().usual())) {
             return Kind.ENCRYPTION.of(
-                    fault, List.of(effect + "; correct your file first"), List.of(restart()));
+                    fault,
+                    List.of(effect + "; correct your file first"),
+                    List.of(Cures.restartApiServer()));
         }
         return withLostKeys(
                 Kind.ENCRYPTION.of(
                         fault,
                         List.of(effect),
-                        List.of(Command.jarnetes("pki", "repair"), restart())));
+                        List.of(Command.jarnetes("pki", "repair"), Cures.restartApiServer())));
     }
 
     /**
@@ -88,11 +91,12 @@ record EncryptionCheck(ClusterFacts cluster, EtcdFacts etcd) {
         return List.of(
                 Command.jarnetes("member", "stop", "kube-apiserver"),
                 Command.jarnetes("pki", "repair"),
-                Command.jarnetes("member", "start", "kube-apiserver"));
+                Cures.startMember("kube-apiserver"));
     }
 
     private List<Command> deletion() {
-        return List.of(Command.jarnetes("pki", "repair", "--delete-unreadable"), restart());
+        return List.of(
+                Command.jarnetes("pki", "repair", "--delete-unreadable"), Cures.restartApiServer());
     }
 
     Optional<Finding> storedValues(boolean suspected) {
@@ -108,7 +112,7 @@ record EncryptionCheck(ClusterFacts cluster, EtcdFacts etcd) {
                                     "the API server runs without the encryption keys of "
                                             + files().inUse(),
                                     List.of("some Secrets can't be read"),
-                                    List.of(restart())))
+                                    List.of(Cures.restartApiServer())))
                     : Optional.empty();
         }
         List<Undecrypted> lost = all.stream().filter(Undecrypted::lost).toList();
@@ -144,9 +148,5 @@ record EncryptionCheck(ClusterFacts cluster, EtcdFacts etcd) {
     private String unrecoverable(String what) {
         return "if a flag or manifest used to name another --encryption-provider-config, go back to that file instead of repairing. %s can't be recovered without the lost key; if you have its file, first copy it to %s.old"
                 .formatted(what, files().usual());
-    }
-
-    private Command restart() {
-        return Command.jarnetes("member", "restart", "kube-apiserver");
     }
 }

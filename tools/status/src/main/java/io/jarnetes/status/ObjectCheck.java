@@ -1,5 +1,6 @@
 package io.jarnetes.status;
 
+import io.jarnetes.cluster.advice.Cures;
 import io.jarnetes.cluster.text.Command;
 import io.jarnetes.status.ApiFacts.DamagedRole;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ record ObjectCheck(Evidence seen, Findings found) {
                                 "--overwrite"));
             }
         }
-        commands.add(Command.jarnetes("member", "restart", "kube-apiserver"));
+        commands.add(Cures.restartApiServer());
         DamagedRole first = damaged.getFirst();
         found.add(
                 Kind.RBAC.of(

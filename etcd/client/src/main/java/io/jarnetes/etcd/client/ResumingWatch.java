@@ -194,9 +194,8 @@ final class ResumingWatch implements WatchClient.Watch {
                         .start(
                                 WatchGrpc.getWatchMethod(),
                                 WatchRequest.newBuilder().setCreateRequest(createRequest()).build(),
-                                options.requireLeader()
-                                        ? MemberCall.Options.WITH_LEADER
-                                        : MemberCall.Options.DEFAULT,
+                                // A member that loses its leader ends the stream.
+                                MemberCall.Options.WITH_LEADER,
                                 this);
         private boolean created;
 

@@ -8,26 +8,23 @@ import io.jarnetes.etcd.client.kv.RangeOptions;
  * @param end as in {@link RangeOptions}
  * @param startRevision the first revision to watch; 0 for future changes only
  * @param progressNotify whether the member reports its revision after a long time without events
- * @param requireLeader whether a member that has lost its leader ends the stream, so that the watch
- *     continues on another member
  */
-public record WatchOptions(
-        byte[] key, byte[] end, long startRevision, boolean progressNotify, boolean requireLeader) {
+public record WatchOptions(byte[] key, byte[] end, long startRevision, boolean progressNotify) {
 
     public static WatchOptions key(byte[] key) {
-        return new WatchOptions(key, new byte[0], 0, false, true);
+        return new WatchOptions(key, new byte[0], 0, false);
     }
 
     public static WatchOptions prefix(byte[] prefix) {
         RangeOptions range = RangeOptions.prefix(prefix);
-        return new WatchOptions(range.key(), range.end(), 0, false, true);
+        return new WatchOptions(range.key(), range.end(), 0, false);
     }
 
     public WatchOptions from(long revision) {
-        return new WatchOptions(key, end, revision, progressNotify, requireLeader);
+        return new WatchOptions(key, end, revision, progressNotify);
     }
 
     public WatchOptions withProgressNotify() {
-        return new WatchOptions(key, end, startRevision, true, requireLeader);
+        return new WatchOptions(key, end, startRevision, true);
     }
 }

@@ -24,6 +24,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Finds the folder to save when no member serves clients, or too few run for a quorum. */
 final class Survivors {
@@ -56,10 +57,9 @@ final class Survivors {
             }
         }
         // Stopped members whose folders were replaced must not outvote a running member.
-        if (!running.isEmpty()) {
-            readable.removeIf(member -> !matchesAny(member, running));
-        }
-        List<Member> agreeing = new OneCluster(dir, policy, () -> readable).majority();
+        Predicate<MemberData> votes =
+                data -> running.isEmpty() || running.stream().anyMatch(data::isSameClusterAs);
+        List<Member> agreeing = new OneCluster(dir, policy, () -> readable).majority(votes);
         // Reading a WAL is slow, and a comparator would do it for each comparison.
         Map<Member, Long> lastIndexes = new HashMap<>();
         agreeing.forEach(member -> lastIndexes.put(member, lastIndex(member.folder())));
@@ -106,11 +106,6 @@ final class Survivors {
             invocation.err().printf("Warning: leaving out %s: %s%n", member.name(), e.getMessage());
             return false;
         }
-    }
-
-    private static boolean matchesAny(Member member, List<MemberData> running) {
-        return MemberData.read(member.folder()).stream()
-                .allMatch(data -> running.stream().anyMatch(data::isSameClusterAs));
     }
 
     /** A member that waits for a quorum locks its files, but doesn't change its database. */

@@ -226,8 +226,14 @@ class OneClusterTest {
     void aSnapshotLeavesOutAMemberThatDisagreesWithMost() throws Exception {
         startNew();
         restoreAlone(1);
-        assertThat(cluster.majority()).extracting(Member::name).containsExactly("etcd-2", "etcd-3");
+        assertThat(cluster.majority(_ -> true))
+                .extracting(Member::name)
+                .containsExactly("etcd-2", "etcd-3");
         Folders.delete(dir.resolve("etcd-2"));
-        assertThatThrownBy(cluster::majority).hasMessageContaining("different cluster IDs");
+        assertThatThrownBy(() -> cluster.majority(_ -> true))
+                .hasMessageContaining("different cluster IDs");
+        assertThat(cluster.majority(data -> data.name().equals("etcd-1")))
+                .extracting(Member::name)
+                .containsExactly("etcd-1");
     }
 }

@@ -8,13 +8,14 @@ import io.jarnetes.base.yaml.Yaml;
 import io.jarnetes.challenges.format.Entry;
 import io.jarnetes.cluster.keys.UnreadableValues;
 import io.jarnetes.cluster.manifests.Manifests;
+import io.jarnetes.etcd.ctl.etcdctl.MemberReader.Stored;
 import io.jarnetes.kubemodel.Trees;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /** The checks of encryption at rest. */
 final class EncryptionChecks {
@@ -38,16 +39,14 @@ final class EncryptionChecks {
         Path file = fileInEffect(cluster).orElseThrow(Shortfall.NO_ENCRYPTION::found);
         String root = cluster.observer.etcdPrefix() + "/";
         try (Encryption encryption = Encryption.read(file)) {
-            BiConsumer<String, byte[]> check =
-                    (key, value) -> {
+            Consumer<Stored> check =
+                    stored -> {
                         Optional<Transformer> by =
-                                UnreadableValues.transformer(encryption, root, key);
+                                UnreadableValues.transformer(encryption, root, stored.name());
                         Shortfall.NOT_ENCRYPTED.failUnless(
-                                by.isPresent() && hasWritingKey(by.get(), key, value, name),
-                                prefix);
+                                by.isPresent() && hasWritingKey(by.get(), stored, name), prefix);
                     };
-            long count =
-                    EtcdMember.requireQuorum(cluster).read(etcd -> etcd.forEach(prefix, check));
+            long count = EtcdMember.requireQuorum(cluster).read(etcd -> etcd.scan(prefix, check));
             if (count == 0) {
                 throw Shortfall.NO_VALUES.unknown(prefix);
             }
@@ -57,13 +56,12 @@ final class EncryptionChecks {
     }
 
     /** Whether a value is encrypted with the key that new writes get, which has this name. */
-    private static boolean hasWritingKey(
-            Transformer by, String key, byte[] value, Optional<String> name) {
-        StoredValues.Encoding encoding = StoredValues.encoding(value);
+    private static boolean hasWritingKey(Transformer by, Stored stored, Optional<String> name) {
+        StoredValues.Encoding encoding = StoredValues.encoding(stored.value());
         try {
             return encoding.encrypted()
                     && name.map(encoding.keyName()::equals).orElse(true)
-                    && !by.fromStorage(value, key).stale();
+                    && !by.fromStorage(stored.value(), stored.name()).stale();
         } catch (StorageException e) {
             return false;
         }

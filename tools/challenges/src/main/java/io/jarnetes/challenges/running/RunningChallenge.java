@@ -9,7 +9,6 @@ import io.jarnetes.challenges.goals.Outcome;
 import io.jarnetes.challenges.setup.Stage;
 import io.jarnetes.cluster.components.Activities;
 import io.jarnetes.cluster.components.CommandLines;
-import io.jarnetes.cluster.components.Controls;
 import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.text.ShellSyntax;
 import io.jarnetes.cluster.up.ClusterParts;
@@ -87,14 +86,11 @@ public final class RunningChallenge implements Extension {
     @Override
     public boolean finishStart(RunningCluster cluster, CompletableFuture<Void> stop) {
         ClusterParts parts = cluster.parts();
-        Controls controls = parts.controls();
         Stage stage =
                 new Stage(
                         dir,
                         parts.lines(),
-                        controls.components(),
-                        controls.switches(),
-                        controls.members(),
+                        parts.controls(),
                         Objects.requireNonNull(parts.staticPods()),
                         parts.running(),
                         stop);
@@ -119,10 +115,10 @@ public final class RunningChallenge implements Extension {
             throw UserException.because("the shell's launchers can't be written", e);
         }
         if (ChallengeFiles.isBuilt(dir)) {
-            stage.components().ready();
+            stage.controls().components().ready();
             new Settling(ready, shown).await(launched, stop, stage.staticPods()::awaitMirrors);
         } else if (awaitHealthy(ready, launched, stop, shown)) {
-            stage.components().ready();
+            stage.controls().components().ready();
             stage.staticPods().awaitMirrors(stop);
             FirstWrites.await(stage.running(), false, stop);
             challenge.setup().run(stage, challenge.goals());

@@ -54,7 +54,7 @@ final class ComponentSteps {
         String name = componentOrNode(entry);
         return run -> {
             run.beforeStopping(List.of(name));
-            run.stage().switches().keepStopped(name);
+            run.stage().controls().switches().keepStopped(name);
         };
     }
 
@@ -64,8 +64,8 @@ final class ComponentSteps {
             return run -> run.restart(List.of(name));
         }
         return run -> {
-            run.stage().switches().stop(name);
-            run.stage().switches().start(name);
+            run.stage().controls().switches().stop(name);
+            run.stage().controls().switches().start(name);
         };
     }
 
@@ -91,7 +91,7 @@ final class ComponentSteps {
             Manifest edited = new ManifestWriter(manifests).changeFlags(name, values, remove);
             if (name.equals("kube-apiserver") && set.containsKey(FlagRules.ETCD_SERVERS)) {
                 // It can't serve on a peer URL, and takes seconds to say so.
-                stage.components().restart(List.of(name), () -> {});
+                stage.controls().components().restart(List.of(name), () -> {});
             } else {
                 run.restart(List.of(name));
             }
@@ -127,7 +127,7 @@ final class ComponentSteps {
     private static Step whileStopped(String member, Step damage) {
         return run -> {
             run.beforeStopping(List.of(member));
-            run.stage().components().stop(member);
+            run.stage().controls().components().stop(member);
             damage.run(run);
             run.restart(List.of(member));
         };

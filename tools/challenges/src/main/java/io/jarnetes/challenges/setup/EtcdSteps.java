@@ -149,7 +149,8 @@ final class EtcdSteps {
                             Ports.firstFree(UpOptions.LOOPBACK, List.of(), lines.ports()::has));
             List<MemberProbe> members =
                     lines.members().stream()
-                            .flatMap(member -> run.stage().members().probe(member.name()).stream())
+                            .flatMap(member ->
+                                    run.stage().controls().members().probe(member.name()).stream())
                             .toList();
             // etcd would refuse the change until its members have been connected for 5 s.
             members.forEach(member -> member.skipReconfigCheck(true));

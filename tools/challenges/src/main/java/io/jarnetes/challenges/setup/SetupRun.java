@@ -103,7 +103,7 @@ final class SetupRun implements AutoCloseable {
     /** Ends the components' runs, and waits until the new runs serve or fail. */
     void restart(List<String> names) {
         beforeStopping(names);
-        stage.components().restart(names, () -> {});
+        stage.controls().components().restart(names, () -> {});
         names.forEach(
                 name -> waits.ifPossible(() -> !stage.is(name, State.RUNNING) || hasStarted(name)));
         activities.endBackOffs();
@@ -123,11 +123,12 @@ final class SetupRun implements AutoCloseable {
             case "kube-apiserver" ->
                     stage.apiserver().isPresent()
                             ? hasBootstrapped()
-                            : stage.components().lastError(name).isPresent();
+                            : stage.controls().components().lastError(name).isPresent();
             case "kube-controller-manager" -> answers(stage.lines().ports().controllerManager());
             case "kube-scheduler" -> answers(stage.lines().ports().scheduler());
             default ->
-                    stage.members()
+                    stage.controls()
+                            .members()
                             .probe(name)
                             .filter(member -> member.state().run() == MemberState.Run.STARTING)
                             .isEmpty();

@@ -3,9 +3,7 @@ package io.jarnetes.challenges.setup;
 import io.jarnetes.apiserver.server.KubeApiserver;
 import io.jarnetes.base.Program;
 import io.jarnetes.cluster.components.CommandLines;
-import io.jarnetes.cluster.components.Components;
-import io.jarnetes.cluster.components.EtcdMembers;
-import io.jarnetes.cluster.components.Switches;
+import io.jarnetes.cluster.components.Controls;
 import io.jarnetes.cluster.staticpods.StaticPods;
 import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.pki.PkiDirectory;
@@ -25,14 +23,12 @@ import java.util.concurrent.CompletableFuture;
 public record Stage(
         Path dir,
         CommandLines lines,
-        Components components,
-        Switches switches,
-        EtcdMembers members,
+        Controls controls,
         StaticPods staticPods,
         List<Program> running,
         CompletableFuture<Void> stop) {
     boolean is(String component, State state) {
-        return components.statuses().stream()
+        return controls.components().statuses().stream()
                 .anyMatch(each -> each.name().equals(component) && each.state() == state);
     }
 

@@ -157,7 +157,7 @@ record LiveEtcd(Observer observer, Path dir, boolean outside) implements EtcdFac
     public List<String> storedMajority() {
         OneCluster folders = new OneCluster(dir, Policy.USUAL, observer.lines()::members);
         try {
-            return observer.once("majority", folders::majority).stream()
+            return observer.once("majority", () -> folders.majority(_ -> true)).stream()
                     .map(CommandLines.Member::name)
                     .toList();
         } catch (UserException noMajority) {

@@ -40,7 +40,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -169,11 +168,6 @@ public final class MemberReader implements AutoCloseable {
     }
 
     /** Passes on each key with this prefix and its value, and returns their number. */
-    public long forEach(String prefix, BiConsumer<String, byte[]> each) {
-        return scan(prefix, stored -> each.accept(stored.name(), stored.value()));
-    }
-
-    /** Like {@link #forEach}, with more about each key. */
     public long scan(String prefix, Consumer<Stored> each) {
         KeyRange keys = KeyRange.prefix(Bytes.of(prefix));
         RangeRequest.Builder request =
