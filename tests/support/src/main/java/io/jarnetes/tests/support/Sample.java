@@ -46,7 +46,7 @@ public final class Sample {
         return seed.equals(FIXED) || seed.equals(ALL) ? 0 : random(seed, name).nextInt(bound);
     }
 
-    private static SplittableRandom random(String seed, String name) {
+    public static SplittableRandom random(String seed, String name) {
         return new SplittableRandom((seed + "/" + name).hashCode());
     }
 

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Named;
  */
 public final class Scenarios {
 
-    /** The features whose code has changed share this time, by their numbers of changed files. */
-    static final int EXTRA_SECONDS = 480;
+    /** Features whose code has changed share this part of the time, by their changed files. */
+    private static final double FOR_CHANGES = 2.0 / 3;
 
     /** Why a scenario runs or doesn't. {@code hack/lib/test/scenarios} reads these names. */
     enum Reason {
@@ -119,8 +119,17 @@ public final class Scenarios {
                         .orElseThrow(
                                 () -> new IllegalArgumentException("features.txt lacks " + name));
         long all = features.stream().mapToLong(each -> each.changedFiles(changes)).sum();
-        double share = (double) feature.changedFiles(changes) / Math.max(1, all);
-        return feature.usual() + (int) Math.round(share * EXTRA_SECONDS / feature.seconds());
+        if (all == 0) {
+            return feature.usual();
+        }
+        int seconds = features.stream().mapToInt(each -> each.usual() * each.seconds()).sum();
+        double share = (double) feature.changedFiles(changes) / all;
+        double cases =
+                (1 - FOR_CHANGES) * feature.usual()
+                        + FOR_CHANGES * share * seconds / feature.seconds();
+        // The seed rounds, so that a third of a case runs in every third run.
+        int rounded = (int) (cases + Sample.random(seed, name + "/size").nextDouble());
+        return share > 0 ? Math.max(1, rounded) : rounded;
     }
 
     private static String title(String feature, Scenario<?> scenario) {

@@ -6,8 +6,10 @@ import io.jarnetes.tests.support.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -15,9 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ScenariosTest {
 
-    private static final int USUAL = 2;
-    private static final int EXTRA = 12;
-    private static final int SECONDS = Scenarios.EXTRA_SECONDS / EXTRA;
+    private static final int USUAL = 3;
+    private static final int SECONDS = 10;
     private static final List<Feature> FEATURES =
             List.of(
                     new Feature("ours", USUAL, SECONDS, List.of("code")),
@@ -57,12 +58,21 @@ class ScenariosTest {
     }
 
     @Test
-    void changedFeaturesShareTheExtraTime() {
+    void changedFeaturesGetMostOfTheSameTime() {
         assertThat(chosenAfter()).hasSize(USUAL);
-        assertThat(chosenAfter("code2/A.java")).hasSize(USUAL);
-        assertThat(chosenAfter("code/A.java", "unrelated")).hasSize(USUAL + EXTRA);
-        assertThat(chosenAfter("code/A.java", "code2/A.java", "code2/B.java"))
-                .hasSize(USUAL + EXTRA / 3);
+        assertThat(chosenAfter("code2/A.java")).hasSize(1);
+        assertThat(chosenAfter("code/A.java", "unrelated")).hasSize(2 * USUAL - 1);
+        assertThat(chosenAfter("code/A.java", "code2/A.java")).hasSize(USUAL);
+    }
+
+    @Test
+    void aPartOfACaseRunsWithSomeSeeds() {
+        Set<Integer> sizes = new HashSet<>();
+        for (int i = 0; i < 20; i++) {
+            seed = String.valueOf(i);
+            sizes.add(chosenAfter("code/A.java", "code2/A.java", "code2/B.java").size());
+        }
+        assertThat(sizes).containsOnly(2, 3);
     }
 
     @Test
