@@ -51,7 +51,8 @@ class ReadyCheckTest {
 
     @ParameterizedTest
     @CsvFileSource(files = "src/test/testdata/rollouts.txt", delimiter = '|')
-    void rollouts(boolean complete, String kind, String spec, String status) {
+    void rollouts(
+            boolean complete, boolean forChallenges, String kind, String spec, String status) {
         Tree item =
                 tree(
                         "apiVersion: apps/v1, kind: %s, metadata: {generation: 3}, spec: %s, status: %s"

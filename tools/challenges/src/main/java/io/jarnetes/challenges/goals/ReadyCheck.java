@@ -67,20 +67,15 @@ record ReadyCheck(Inspection cluster, ObjectRef name, KubeObject object, int rep
                 : Workload.replicasOf(workload);
     }
 
-    /** Follows {@code kubectl rollout status}. With OnDelete, there is no rollout to wait for. */
+    /** Every Pod must be updated, because OnDelete or a partition may be the fault to find. */
     static boolean isRolledOut(KubeObject workload) {
         int wanted = wanted(workload);
-        int toUpdate =
-                workload.text("spec", "updateStrategy", "type").equals("OnDelete")
-                        ? 0
-                        : wanted
-                                - workload.number(
-                                        0, "spec", "updateStrategy", "rollingUpdate", "partition");
+
         boolean complete =
                 workload.kind().equals("DaemonSet")
-                        ? status(workload, "updatedNumberScheduled") >= toUpdate
+                        ? status(workload, "updatedNumberScheduled") >= wanted
                                 && status(workload, "numberAvailable") >= wanted
-                        : status(workload, "updatedReplicas") >= toUpdate
+                        : status(workload, "updatedReplicas") >= wanted
                                 && status(workload, "availableReplicas") >= wanted;
         boolean oldPodsRemain =
                 workload.kind().equals("Deployment") && status(workload, "replicas") != wanted;

@@ -85,7 +85,8 @@ class GoalsTest {
 
     @ParameterizedTest
     @MethodSource
-    void rollouts(boolean complete, String kind, String spec, String status) {
+    void rollouts(
+            boolean forAwaitReady, boolean complete, String kind, String spec, String status) {
         String yaml =
                 "{kind: %s, metadata: {generation: 3}, spec: %s, status: %s}"
                         .formatted(kind, spec, status);
