@@ -89,8 +89,11 @@ final class Connections implements AutoCloseable {
             connection.close();
         } catch (DialException e) {
             synchronized (this) {
-                // An earlier error says more than the time-out.
-                problem = problem == null || !deadline.passed() ? e.getMessage() : problem;
+                // An earlier error says more than a time-out. A socket can time out before the
+                // deadline, whose clock stops while another thread works.
+                if (problem == null || !(e.timedOut() || deadline.passed())) {
+                    problem = e.getMessage();
+                }
             }
         }
         return null;

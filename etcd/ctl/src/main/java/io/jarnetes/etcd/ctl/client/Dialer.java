@@ -37,7 +37,7 @@ record Dialer(@Nullable SocketTls tls, Duration quiet, Duration patience) {
         try {
             wire = wire(endpoint, deadline, "h2");
         } catch (IOException e) {
-            throw new DialException("transport: " + e.getMessage());
+            throw new DialException("transport: " + e.getMessage(), e);
         }
         try {
             return new BlockingConnection(wire, quiet, patience, deadline.atMost(LONGEST));

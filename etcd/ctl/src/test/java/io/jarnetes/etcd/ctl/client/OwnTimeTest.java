@@ -2,6 +2,7 @@ package io.jarnetes.etcd.ctl.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.etcd.ctl.rpc.Wire;
@@ -12,6 +13,8 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +58,30 @@ class OwnTimeTest {
                 assertThat(socket.getSoTimeout()).isZero();
             }
             assertThat(deadline.leftNanos()).isEqualTo(LIMIT.toNanos());
+        }
+    }
+
+    /** The deadline's clock stands still here, as it does while another member is being dialled. */
+    @Test
+    void aHandshakeThatTimesOutDoesNotHideAnEarlierError() throws IOException {
+        try (ServerSocket member = listen()) {
+            String url = "https://127.0.0.1:" + member.getLocalPort();
+            Security tls = new Security("", "", "", true, "");
+            var config = new ClientConfig(List.of(url), LIMIT, LIMIT, LIMIT, 0, 0, tls, null);
+            Endpoint endpoint = Endpoint.parse(url);
+            try (var connections =
+                    new Connections(List.of(endpoint), new Dialers(config, endpoint))) {
+                connections.failFast();
+                Thread.startVirtualThread(
+                        new FutureTask<>(() -> {
+                            member.accept().close();
+                            return true;
+                        }));
+                Throwable refusal = catchThrowable(() -> connections.next(deadline));
+                assertThat(refusal).hasMessageContaining("handshake failed");
+                assertThatThrownBy(() -> connections.next(deadline.atMost(Duration.ofMillis(1))))
+                        .hasMessage(refusal.getMessage());
+            }
         }
     }
 
