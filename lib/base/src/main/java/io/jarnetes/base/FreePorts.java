@@ -1,24 +1,37 @@
 package io.jarnetes.base;
 
 import java.io.IOException;
+import java.net.BindException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.SocketException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds free ports on loopback. They lie below the range from which systems take ports for outgoing
  * connections and for servers that ask for port 0 (from 32768 on Linux, 49152 elsewhere), so that a
  * server that restarts finds its port still free. They also avoid the node ports of Kubernetes,
- * which begin at 30000. Two calls may return the same port if nobody has bound it in between: a
- * caller who needs several asks for all of them at once.
+ * which begin at 30000.
+ *
+ * <p>A port is unbound until its server has started, and again while that server restarts. Other
+ * processes of ours leave it alone then, because the search begins at a port that moves with the
+ * clock, and comes round only every three minutes. Processes that search at the same moment skip
+ * each other's claims: a claim is a UDP socket with the port's number, and is never read.
  */
 public final class FreePorts {
     private static final int FIRST = 10_240;
     private static final int END = 30_000;
-    private static final int MAX_TRIES = 1_000;
+    private static final int MILLIS_PER_PORT = 10;
+    private static final int TICKS_TO_KEEP_A_CLAIM = 100;
+
+    /** Each claim, with the tick of the clock at which the search begins at its port. */
+    private static final Map<DatagramSocket, Long> CLAIMS = new HashMap<>();
 
     private FreePorts() {}
 
@@ -47,18 +60,49 @@ public final class FreePorts {
      * @throws IOException if there is none
      */
     public static ServerSocket hold() throws IOException {
+        return hold(System.currentTimeMillis());
+    }
+
+    static synchronized ServerSocket hold(long nowMillis) throws IOException {
+        long now = nowMillis / MILLIS_PER_PORT;
+        CLAIMS.forEach((claim, tick) -> {
+            if (now - tick > TICKS_TO_KEEP_A_CLAIM) {
+                claim.close();
+            }
+        });
+        CLAIMS.keySet().removeIf(DatagramSocket::isClosed);
         IOException last = null;
-        for (int i = 0; i < MAX_TRIES; i++) {
+        for (long tick = now; tick < now + END - FIRST; tick++) {
+            int port = FIRST + Math.floorMod(tick, END - FIRST);
+            var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
             ServerSocket socket = new ServerSocket();
-            int port = ThreadLocalRandom.current().nextInt(FIRST, END);
+            DatagramSocket claim = null;
             try {
-                socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 1);
+                claim = claim(address);
+                socket.bind(address, 1);
+                if (claim != null) {
+                    CLAIMS.put(claim, tick);
+                }
                 return socket;
             } catch (IOException e) {
                 socket.close();
+                if (claim != null) {
+                    claim.close();
+                }
                 last = e;
             }
         }
         throw new IOException("no free port between " + FIRST + " and " + END, last);
+    }
+
+    /** Returns null in a sandbox without UDP. */
+    private static @Nullable DatagramSocket claim(InetSocketAddress address) throws BindException {
+        try {
+            return new DatagramSocket(address);
+        } catch (BindException claimed) {
+            throw claimed;
+        } catch (SocketException e) {
+            return null;
+        }
     }
 }

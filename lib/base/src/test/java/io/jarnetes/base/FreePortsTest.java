@@ -11,6 +11,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class FreePortsTest {
@@ -21,9 +22,22 @@ class FreePortsTest {
         assertThat(new HashSet<>(ports)).hasSize(100);
     }
 
+    /** Claims are kept by the system, so they hold for another process as they do for this one. */
+    @Test
+    void aPortIsNotChosenAgainBeforeItsServerHasBoundIt() throws IOException {
+        long now = System.currentTimeMillis();
+        Set<Integer> chosen = new HashSet<>();
+        for (int i = 0; i < 20; i++) {
+            try (ServerSocket held = FreePorts.hold(now)) {
+                chosen.add(held.getLocalPort());
+            }
+        }
+        assertThat(chosen).hasSize(20);
+    }
+
     /** The reason for this class: the system never gives such a port to a connection. */
     @Test
-    void portsAreAboveThoseOfOutgoingConnections() throws IOException {
+    void portsAreBelowThoseOfOutgoingConnections() throws IOException {
         int highest = FreePorts.take(100).stream().mapToInt(port -> port).max().orElseThrow();
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Socket client = new Socket(server.getInetAddress(), server.getLocalPort())) {
