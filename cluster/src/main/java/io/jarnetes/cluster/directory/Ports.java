@@ -8,7 +8,6 @@ import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.SystemError;
 import java.io.IOException;
-import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -17,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
@@ -109,11 +109,15 @@ public record Ports(int apiserver, List<MemberSlot> members, int controllerManag
     public static Ports choose(UpOptions options, List<MemberSlot> kept) {
         BindAddress.of(options.bindAddress()).requireUsable();
         ProgressTimeout timeout = new ProgressTimeout(RELEASE_LIMIT);
+        return choose(options, kept, () -> timeout.pause(RETRY_PAUSE));
+    }
+
+    static Ports choose(UpOptions options, List<MemberSlot> kept, BooleanSupplier tryAgain) {
         while (true) {
             try {
                 return choose(options, kept, true);
             } catch (UserException e) {
-                if (!(e.getCause() instanceof BindException) || !timeout.pause(RETRY_PAUSE)) {
+                if (Failure.of(e).kind() != Failure.Kind.PORT_IN_USE || !tryAgain.getAsBoolean()) {
                     throw e;
                 }
             }

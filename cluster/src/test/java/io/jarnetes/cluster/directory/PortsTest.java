@@ -1,0 +1,29 @@
+package io.jarnetes.cluster.directory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.jarnetes.base.FreePorts;
+import io.jarnetes.launcher.UpOptions;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PortsTest {
+    @Test
+    void waitsForAPortThatAnEndingProcessStillHolds(@TempDir Path dir) throws IOException {
+        try (ServerSocket ending = FreePorts.hold()) {
+            int port = ending.getLocalPort();
+            List<MemberSlot> kept = List.of(new MemberSlot(1, 0, port, MemberSlot.Role.VOTER));
+            Ports ports =
+                    Ports.choose(
+                            UpOptions.ephemeral(dir),
+                            kept,
+                            () -> catchThrowable(ending::close) == null);
+            assertThat(ports.members().getFirst().peerPort()).isEqualTo(port);
+        }
+    }
+}
