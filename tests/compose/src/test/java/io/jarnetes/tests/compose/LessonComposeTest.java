@@ -119,21 +119,19 @@ class LessonComposeTest {
     }
 
     private static void assertPrinted(List<Lesson.Step> steps, List<List<String>> outputs) {
-        assertThat(plain(steps, outputs))
-                .isEqualTo(plain(steps, steps.stream().map(Lesson.Step::output).toList()));
+        List<List<String>> shown = steps.stream().map(Lesson.Step::output).toList();
+        assertThat(Lesson.differences(steps, plain(shown), plain(outputs))).isEmpty();
     }
 
-    private static String plain(List<Lesson.Step> steps, List<List<String>> outputs) {
-        return Lesson.plain(
-                steps,
-                outputs.stream()
-                        .map(lines ->
-                                lines.stream()
-                                        .map(LessonComposeTest::byPort)
-                                        .map(LessonComposeTest::byAnyKubectl)
-                                        .filter(line -> !PROGRESS.matcher(line).matches())
-                                        .toList())
-                        .toList());
+    private static List<List<String>> plain(List<List<String>> outputs) {
+        return outputs.stream()
+                .map(lines ->
+                        lines.stream()
+                                .map(LessonComposeTest::byPort)
+                                .map(LessonComposeTest::byAnyKubectl)
+                                .filter(line -> !PROGRESS.matcher(line).matches())
+                                .toList())
+                .toList();
     }
 
     /** The image's kubectl is older than the one that wrote the pages, and says less. */

@@ -61,11 +61,12 @@ public class LessonPlayTest {
         Lesson lesson = Lesson.read(page);
         List<Lesson.Step> steps = lesson.steps();
         List<List<String>> outputs = play(page, steps);
-        String shown = Lesson.plain(steps, steps.stream().map(Lesson.Step::output).toList());
-        String printed = Lesson.plain(steps, outputs);
+        String differences =
+                Lesson.differences(
+                        steps, steps.stream().map(Lesson.Step::output).toList(), outputs);
         if (!REWRITE) {
-            assertThat(printed).isEqualTo(shown);
-        } else if (!printed.equals(shown)) {
+            assertThat(differences).isEmpty();
+        } else if (!differences.isEmpty()) {
             lesson.rewrite(outputs);
             Path chinese = Lesson.CHINESE.resolve(page.getFileName());
             if (Files.exists(chinese)) {

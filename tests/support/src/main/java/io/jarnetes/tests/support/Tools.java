@@ -88,13 +88,15 @@ public final class Tools {
             Path output = Files.createTempFile("tools", ".out");
             Process process = builder.redirectOutput(output.toFile()).start();
             process.getOutputStream().close();
-            if (!process.waitFor(limit.toSeconds(), TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-                throw new AssertionError(command + " took more than " + limit);
-            }
+            boolean ended = process.waitFor(limit.toSeconds(), TimeUnit.SECONDS);
+            process.destroyForcibly();
             // The output may contain binary values; bytes that aren't UTF-8 are replaced.
             String text = new String(Files.readAllBytes(output), StandardCharsets.UTF_8);
             Files.delete(output);
+            if (!ended) {
+                throw new AssertionError(
+                        command + " took more than " + limit + ", and printed:\n" + text);
+            }
             return new Result(text, process.exitValue());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

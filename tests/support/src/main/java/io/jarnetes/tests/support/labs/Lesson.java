@@ -103,14 +103,25 @@ public final class Lesson {
                 .substring(cd.length());
     }
 
-    /** Commands and outputs as text, without the parts that differ between runs. */
-    public static String plain(List<Step> steps, List<List<String>> outputs) {
-        List<String> lines = new ArrayList<>();
+    /**
+     * Describes each command whose output differs by more than what varies between runs. It is
+     * empty if there is none. The other commands are left out, because a run's summary cuts long
+     * messages.
+     */
+    public static String differences(
+            List<Step> steps, List<List<String>> shown, List<List<String>> printed) {
+        StringBuilder text = new StringBuilder();
         for (int i = 0; i < steps.size(); i++) {
-            lines.add(PROMPT + steps.get(i).command());
-            lines.addAll(Varying.plain(outputs.get(i)));
+            if (!Varying.plain(shown.get(i)).equals(Varying.plain(printed.get(i)))) {
+                text.append(
+                        "$ %s\nprinted:\n%s\nbut the page shows:\n%s\n"
+                                .formatted(
+                                        steps.get(i).command(),
+                                        String.join("\n", printed.get(i)),
+                                        String.join("\n", shown.get(i))));
+            }
         }
-        return String.join("\n", lines);
+        return text.toString();
     }
 
     /**
