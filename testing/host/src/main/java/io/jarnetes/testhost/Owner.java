@@ -87,7 +87,8 @@ public final class Owner implements AutoCloseable {
                     .flatMap(String::lines)
                     .forEach(text -> out.println("| " + text));
             return "ok " + line;
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
+            // Without an answer, the owner would wait for minutes and never learn the cause.
             return "error " + line + ": " + Sentence.of(e);
         }
     }

@@ -150,7 +150,10 @@ final class ServerProcess implements AutoCloseable {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new JarnetesException("interrupted while waiting for the control plane", e);
+            throw new JarnetesException(
+                    "interrupted while waiting for the control plane; its last output:%n%s"
+                            .formatted(lastLines()),
+                    e);
         }
     }
 
