@@ -1,7 +1,6 @@
 package io.jarnetes.apiserver.schema.codec;
 
 import io.jarnetes.apiserver.schema.TypeSchema;
-import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -63,12 +62,12 @@ final class Problems {
     void unknown(String field) {
         if (unknown.size() < LIMIT) {
             enter(field);
-            unknown.add("unknown field " + GoQuote.of(strictPath()));
+            unknown.add(strictPath());
             leave();
         }
     }
 
-    List<String> strictErrors() {
+    List<String> unknownPaths() {
         return List.copyOf(unknown);
     }
 

@@ -2,7 +2,6 @@ package io.jarnetes.apiserver.schema.codec;
 
 import io.jarnetes.base.yaml.Nesting;
 import io.jarnetes.kubemodel.SpelledNumber;
-import io.jarnetes.text.GoQuote;
 import io.jarnetes.text.JsonScanner;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +35,7 @@ final class RawJson {
 
     private final List<String> duplicates = new ArrayList<>();
 
-    /** The messages for duplicate keys: {@code duplicate field "spec.replicas"}. */
+    /** The paths of duplicate keys, such as {@code spec.replicas}. */
     List<String> duplicates() {
         return duplicates;
     }
@@ -137,7 +136,7 @@ final class RawJson {
             path.add(name);
             JsonNode value = value(parser, parser.nextToken());
             if (object.replace(name, value) != null && duplicates.size() < Problems.LIMIT) {
-                duplicates.add("duplicate field " + GoQuote.of(where()));
+                duplicates.add(where());
             }
             path.removeLast();
         }

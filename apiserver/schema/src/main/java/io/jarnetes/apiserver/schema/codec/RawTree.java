@@ -10,13 +10,21 @@ import tools.jackson.databind.JsonNode;
  * A document of no known type, such as a patch.
  *
  * @param tree its numbers are longs where Go reads them as int64
- * @param strictErrors duplicate fields in upstream's words: {@code duplicate field "spec.replicas"}
+ * @param duplicates the paths of JSON's duplicate fields
+ * @param yamlErrors YAML's duplicate keys in upstream's words, which name lines instead of paths
  * @param infinite whether it has a number beyond float64
  */
-public record RawTree(JsonNode tree, List<String> strictErrors, boolean infinite) {
+public record RawTree(
+        JsonNode tree, List<String> duplicates, List<String> yamlErrors, boolean infinite) {
 
     public RawTree {
-        strictErrors = List.copyOf(strictErrors);
+        duplicates = List.copyOf(duplicates);
+        yamlErrors = List.copyOf(yamlErrors);
+    }
+
+    /** Duplicate fields in upstream's words: {@code duplicate field "spec.replicas"}. */
+    public List<String> strictErrors() {
+        return StrictErrors.inOrder(this, List.of());
     }
 
     /**
@@ -29,12 +37,12 @@ public record RawTree(JsonNode tree, List<String> strictErrors, boolean infinite
             case JSON -> {
                 RawJson reader = new RawJson();
                 JsonNode tree = reader.read(body);
-                yield new RawTree(tree, reader.duplicates(), reader.infinite());
+                yield new RawTree(tree, reader.duplicates(), List.of(), reader.infinite());
             }
             case YAML -> {
                 try {
                     Yaml.Document document = Yaml.read(body);
-                    yield new RawTree(document.tree(), document.strictErrors(), false);
+                    yield new RawTree(document.tree(), List.of(), document.strictErrors(), false);
                 } catch (YamlException e) {
                     throw new DecodeException(
                             Part.YAML, "error converting YAML to JSON: " + e.getMessage());

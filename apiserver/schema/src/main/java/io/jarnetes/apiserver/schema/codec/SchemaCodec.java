@@ -60,7 +60,7 @@ final class SchemaCodec implements TreeCodec {
             object.put("apiVersion", expected.apiVersion()).put("kind", expected.kind());
         }
         checkNamed(tree, expected, body);
-        Decoded decoded = decode(tree, expected, document.strictErrors());
+        Decoded decoded = decode(document, expected);
         if (document.infinite()) {
             // Only raw JSON can still have that number, and Go's clients couldn't read it there.
             GoNumbers.checkFinite(decoded.object());
@@ -105,7 +105,7 @@ final class SchemaCodec implements TreeCodec {
         ObjectNode tree = JsonNodeFactory.instance.objectNode();
         tree.put("kind", kind.kind()).put("apiVersion", kind.apiVersion());
         tree.setAll(new ProtoDecoder(schema).struct(type, envelope.raw()));
-        return decode(tree, expected, List.of());
+        return decode(tree, expected);
     }
 
     static DecodeException notRegistered(GroupVersionKind kind) {
@@ -129,15 +129,13 @@ final class SchemaCodec implements TreeCodec {
 
     @Override
     public Decoded decode(ObjectNode tree, GroupVersionKind expected) throws DecodeException {
-        return decode(tree, expected, List.of());
+        return decode(new RawTree(tree, List.of(), List.of(), false), expected);
     }
 
-    private Decoded decode(JsonNode raw, GroupVersionKind expected, List<String> duplicates)
-            throws DecodeException {
-        if (raw.isNull()) {
-            // For null, Go leaves its target as it was, which is an empty object.
-            return decode(JsonNodeFactory.instance.objectNode(), expected, duplicates);
-        }
+    private Decoded decode(RawTree document, GroupVersionKind expected) throws DecodeException {
+        // For null, Go leaves its target as it was, which is an empty object.
+        JsonNode raw =
+                document.tree().isNull() ? JsonNodeFactory.instance.objectNode() : document.tree();
         if (!(raw instanceof ObjectNode object)) {
             throw new DecodeException(
                     Part.KIND,
@@ -156,8 +154,7 @@ final class SchemaCodec implements TreeCodec {
             throw notRegistered(kind);
         }
         ObjectNode converted = convert(named, type, problems);
-        return new Decoded(
-                converted, StrictErrors.inOrder(object, duplicates, problems.strictErrors()));
+        return new Decoded(converted, StrictErrors.inOrder(document, problems.unknownPaths()));
     }
 
     /** The name that Go's JSON errors have for the type of a value. */

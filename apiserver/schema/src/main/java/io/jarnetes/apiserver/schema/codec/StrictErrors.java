@@ -1,7 +1,9 @@
 package io.jarnetes.apiserver.schema.codec;
 
+import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -18,45 +20,32 @@ final class StrictErrors {
 
     private StrictErrors() {}
 
-    private record Found(String message, int[] place) {}
+    private record Found(String problem, String path) {}
 
     /**
-     * @param duplicates {@code duplicate field "spec.replicas"}; those that YAML reports come first
-     * @param unknown {@code unknown field "spec.size"}
+     * @param unknown the paths of the unknown fields
      */
-    static List<String> inOrder(JsonNode document, List<String> duplicates, List<String> unknown) {
-        if (duplicates.isEmpty()) {
-            return unknown;
-        }
-        if (unknown.isEmpty()) {
-            return duplicates;
-        }
-        List<String> ordered = new ArrayList<>();
+    static List<String> inOrder(RawTree document, List<String> unknown) {
         List<Found> found = new ArrayList<>();
-        for (String message : duplicates) {
-            if (!message.startsWith("duplicate field ")) {
-                ordered.add(message);
-            } else if (unknown.stream().noneMatch(each -> isWithin(path(message), path(each)))) {
-                found.add(found(document, message));
+        for (String path : document.duplicates()) {
+            if (unknown.stream().noneMatch(field -> isWithin(path, field))) {
+                found.add(new Found("duplicate", path));
             }
         }
-        unknown.forEach(message -> found.add(found(document, message)));
-        found.sort((a, b) -> Arrays.compare(a.place, b.place));
-        found.forEach(each -> ordered.add(each.message));
-        return ordered;
+        unknown.forEach(path -> found.add(new Found("unknown", path)));
+        List<String> messages = new ArrayList<>(document.yamlErrors());
+        if (!unknown.isEmpty() && !(document.duplicates().isEmpty() && messages.isEmpty())) {
+            Map<Found, int[]> places = new HashMap<>();
+            found.forEach(each -> places.put(each, place(document.tree(), each.path)));
+            found.sort((a, b) -> Arrays.compare(places.get(a), places.get(b)));
+        }
+        found.forEach(each -> messages.add(each.problem + " field " + GoQuote.of(each.path)));
+        return messages;
     }
 
     /** Go reports nothing inside a field that it doesn't know. */
     private static boolean isWithin(String path, String field) {
         return path.startsWith(field + ".") || path.startsWith(field + "[");
-    }
-
-    private static String path(String message) {
-        return message.substring(message.indexOf('"') + 1, message.lastIndexOf('"'));
-    }
-
-    private static Found found(JsonNode document, String message) {
-        return new Found(message, place(document, path(message)));
     }
 
     /** The position of each field and item on the path. Names of fields may contain dots. */

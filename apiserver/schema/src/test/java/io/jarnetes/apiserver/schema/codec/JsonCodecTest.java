@@ -75,6 +75,15 @@ class JsonCodecTest {
     }
 
     @Test
+    void aFieldNamedLikeAnErrorKeepsItsPlace() throws DecodeException {
+        String json = "{\"spec\": {\"replicas\": 1, \"replicas\": 2, \"duplicate field \\\"\": 3}}";
+        assertThat(decode(json, DEPLOYMENT).strictErrors())
+                .containsExactly(
+                        "duplicate field \"spec.replicas\"",
+                        "unknown field \"spec.duplicate field \\\"\"");
+    }
+
+    @Test
     void reportsUnknownAndDuplicateFields() throws DecodeException {
         Decoded decoded =
                 decode(
