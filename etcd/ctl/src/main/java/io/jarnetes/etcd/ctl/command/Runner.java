@@ -60,21 +60,24 @@ public final class Runner {
             }
             return 0;
         } catch (ExitException e) {
-            if (e.getMessage() != null) {
-                invocation.err().println("Error: " + e.getMessage());
-            }
-            if (e.getCause() instanceof CorruptFileException damage) {
-                invocation
-                        .failures()
-                        .accept(
-                                new Failure(
+            if (e.getMessage() instanceof String message) {
+                report(
+                        message,
+                        e.getCause() instanceof CorruptFileException damage
+                                ? new Failure(
                                         Failure.Kind.DATA_DAMAGED,
                                         damage.file(),
                                         damage.found(),
-                                        ""));
+                                        "")
+                                : new Failure(Failure.Kind.OTHER, message));
             }
             return e.status();
         }
+    }
+
+    private void report(String message, Failure failure) {
+        invocation.err().println("Error: " + message);
+        invocation.failures().accept(failure);
     }
 
     /** Follows the names of subcommands, even if there are flags between them. */
@@ -122,7 +125,7 @@ public final class Runner {
     }
 
     private int misused(Command command, String message) {
-        invocation.err().println("Error: " + message);
+        report(message, new Failure(Failure.Kind.OTHER, message));
         if (style.usageOnStandardOutput()) {
             invocation.out().print(style.usage(command));
             invocation.out().flush();

@@ -7,6 +7,7 @@ import io.jarnetes.base.Program;
 import io.jarnetes.etcd.ctl.command.Runner;
 import io.jarnetes.etcd.ctl.etcdctl.session.Compatibility;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
+import io.jarnetes.etcd.ctl.text.Bytes;
 import java.io.BufferedOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -67,8 +68,18 @@ public final class EtcdctlProgram implements Program {
                         out,
                         err,
                         stop,
-                        Compatibility.of(args, invocation.env()));
-        Invocation own = new Invocation(args, invocation.env(), out, err, invocation.stop());
+                        Compatibility.of(args, invocation.env()),
+                        invocation.warnings());
+        Invocation own =
+                new Invocation(
+                        args,
+                        invocation.env(),
+                        out,
+                        err,
+                        invocation.stop(),
+                        invocation.time(),
+                        invocation.warnings(),
+                        why -> invocation.failures().accept(why.worded(Bytes.text(why.text()))));
         // Reads of standard input and of files can't be interrupted, so the program ends without
         // waiting for this thread.
         Thread worker =

@@ -54,9 +54,9 @@ final class BestMember {
                                                                                     e.getCause())
                                                                             .getMessage()))))
                             .getKey();
-            session.tool()
-                    .err()
-                    .println("Warning: no quorum; the snapshot may lack the latest writes");
+            String warning = "no quorum; the snapshot may lack the latest writes";
+            session.tool().err().println("Warning: " + warning);
+            session.tool().warnings().accept(warning);
             return best;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -163,9 +163,8 @@ public final class Session {
             tool.stop().closeAtEnd(client);
             return client;
         } catch (TlsException e) {
-            String error = "" + e.getMessage();
-            throw new ExitException(
-                    ExitException.BAD_ARGS, Bytes.of(error + UpVariables.hint(tool, error)), e);
+            String hint = UpVariables.hint(tool, which.security(), e);
+            throw new ExitException(ExitException.BAD_ARGS, Bytes.of(e.getMessage() + hint), e);
         } catch (ClientException e) {
             throw new ExitException(ExitException.BAD_CONNECTION, Bytes.of(e.text()), e);
         }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 
 /**
  * The context shared by all commands of one call.
@@ -20,6 +21,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * @param err standard error, a char for each byte
  * @param stop signals that the program has to end
  * @param apiVersion the emulated version of upstream: 3.5, 3.6 or 3.7
+ * @param warnings see {@link Invocation#warnings}
  */
 public record Tool(
         List<String> args,
@@ -28,7 +30,8 @@ public record Tool(
         PrintStream out,
         PrintStream err,
         Stop stop,
-        String apiVersion) {
+        String apiVersion,
+        Consumer<String> warnings) {
 
     /** Whether to print 3.5's output where newer versions differ. */
     public boolean at35() {

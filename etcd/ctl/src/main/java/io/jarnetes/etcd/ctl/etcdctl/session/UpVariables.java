@@ -1,11 +1,15 @@
 package io.jarnetes.etcd.ctl.etcdctl.session;
 
+import io.jarnetes.base.Failure;
+import io.jarnetes.etcd.ctl.client.Security;
 import io.jarnetes.etcd.ctl.text.Bytes;
 import io.jarnetes.text.Shell;
+import io.jarnetes.text.pem.TlsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The variables that {@code jarnetes.env} sets. Courses are written for a shell without them, and
@@ -27,8 +31,13 @@ public final class UpVariables {
     }
 
     /** For an error about kubeadm's files on a machine that has none: the command that works. */
-    static String hint(Tool tool, String error) {
-        if (!error.replace('\\', '/').contains(KUBEADM) || Files.exists(Path.of(KUBEADM))) {
+    static String hint(Tool tool, @Nullable Security files, TlsException error) {
+        // A certificate without a key, or the reverse, is refused before any file is opened.
+        String file =
+                files != null && files.certificate().isEmpty() != files.key().isEmpty()
+                        ? files.certificate() + files.key()
+                        : Failure.of(error).subject();
+        if (!file.replace('\\', '/').contains(KUBEADM) || Files.exists(Path.of(KUBEADM))) {
             return "";
         }
         List<String> words = new ArrayList<>(List.of("etcdctl"));

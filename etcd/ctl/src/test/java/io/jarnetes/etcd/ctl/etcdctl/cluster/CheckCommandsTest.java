@@ -133,7 +133,15 @@ class CheckCommandsTest {
         Invocation call = new Invocation(List.of(), Map.of(), out, out, new CompletableFuture<>());
         Tool.Stop stop = new Tool.Stop(call, new CompletableFuture<>());
         Tool tool =
-                new Tool(List.of(), Map.of(), InputStream.nullInputStream(), out, out, stop, "3.6");
+                new Tool(
+                        List.of(),
+                        Map.of(),
+                        InputStream.nullInputStream(),
+                        out,
+                        out,
+                        stop,
+                        "3.6",
+                        _ -> {});
         return CheckCommands.judge(tool, result, 1000);
     }
 
