@@ -6,12 +6,13 @@ import io.jarnetes.base.probe.MemberState;
 import io.jarnetes.base.probe.Probe;
 import io.jarnetes.base.probe.ProbeEvent;
 import io.jarnetes.base.probe.Tap;
-import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.Fault;
 import io.jarnetes.cluster.directory.FaultFile;
 import io.jarnetes.cluster.directory.MemberSlot;
 import io.jarnetes.cluster.directory.Policy;
-import io.jarnetes.cluster.text.ShellSyntax;
+import io.jarnetes.cluster.directory.Prompt;
+import io.jarnetes.cluster.text.Command;
+import io.jarnetes.cluster.text.CommandName;
 import io.jarnetes.etcd.server.probe.MemberProbe;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.text.UserException;
@@ -35,19 +36,16 @@ public final class MemberFaults implements Probe {
     private final Consumer<String> restore;
     private final Path dir;
     private final Policy policy;
-    private final String program;
+    private final Prompt prompt;
 
-    /**
-     * @param program how the user calls this program, quoted for a shell
-     */
-    public MemberFaults(Controls controls, Path dir, String program) {
+    public MemberFaults(Controls controls, Path dir, CommandName program) {
         this.members = controls.members();
         this.components = controls.components();
         this.switches = controls.switches();
         this.restore = controls.restore();
         this.dir = dir;
         this.policy = controls.policy();
-        this.program = program;
+        this.prompt = Prompt.of(dir, program);
     }
 
     @Override
@@ -81,10 +79,8 @@ public final class MemberFaults implements Probe {
 
     @Override
     public String command(MemberAction action, String member) {
-        String words = (action.word() + " " + member).strip();
-        return "%s member %s %s"
-                .formatted(program, words, ShellSyntax.current().line(DataDirectory.naming(dir)))
-                .strip();
+        Command command = Command.jarnetes("member", action.word());
+        return prompt.line(member.isEmpty() ? command : command.with(member));
     }
 
     @Override

@@ -26,6 +26,12 @@ public record Prompt(CommandName name, List<String> naming, Supplier<ShellSyntax
         return of(dir, CommandName.of(Map.of()));
     }
 
+    /** For a new shell, which may be in another folder. */
+    public static Prompt inAnyFolder(Path dir, CommandName name, ShellSyntax syntax) {
+        CommandName absolute = new CommandName(name.fromAnyFolder(syntax));
+        return new Prompt(absolute, List.of("--data-dir", dir.toString()), () -> syntax);
+    }
+
     /** A lab's tools shell knows the data directory, and may have it at another path. */
     public static Prompt ofToolsShell() {
         return new Prompt(CommandName.of(Map.of()), List.of(), ShellSyntax::current);

@@ -20,9 +20,14 @@ public record CommandName(String text) {
     private static final String USUAL = "jarnetes";
     private static final String JAVA = "java -jar ";
 
-    /** The code in a message: in backticks, after "Usage: ", or indented without a label. */
-    private static final Pattern CODE =
-            Pattern.compile("(?m)(?<=`|Usage: |^ {2})(?!\\w+:)[^\\s`][^`\\n]*");
+    /** The code in a message begins after an opening backtick, "Usage: ", or two spaces. */
+    private static final String CODE_START = "(?m)(?<=(?<![^\\s(])`|^Usage: |^ {2})(?!\\w+:|\\s)";
+
+    /** A command calls our program only before its first quoted word, which may be the user's. */
+    private static final String OUR_WORDS = "((?:\"\\$\\(|[^`'\"\\n])++)";
+
+    private static final String OTHER_WORDS = "((?:(?<= )(?:'[^'\\n]*'|\"[^\"\\n]*\")|[^`\\n])*+)";
+    private static final Pattern CODE = Pattern.compile(CODE_START + OUR_WORDS + OTHER_WORDS);
 
     /** The places in a line of code where a shell runs our program. */
     private static final Pattern CALL =
@@ -69,10 +74,15 @@ public record CommandName(String text) {
                 : text;
     }
 
-    /** Puts this name into every command that a message or help text shows. */
+    /**
+     * Puts this name into every command that a message or help text shows. A message can't have it
+     * from the start, because another process may have written it, which was called by another
+     * name.
+     */
     public String in(String message) {
         return CODE.matcher(message)
-                .replaceAll(code -> Matcher.quoteReplacement(inCode(code.group())));
+                .replaceAll(
+                        code -> Matcher.quoteReplacement(inCode(code.group(1)) + code.group(2)));
     }
 
     /** Puts this name into a line of a shell script. */

@@ -1,7 +1,9 @@
 package io.jarnetes.cluster.up;
 
 import io.jarnetes.cluster.directory.DataDirectory;
+import io.jarnetes.cluster.directory.Prompt;
 import io.jarnetes.cluster.manifests.Manifests;
+import io.jarnetes.cluster.text.Command;
 import io.jarnetes.cluster.text.CommandName;
 import io.jarnetes.cluster.text.ShellSyntax;
 import io.jarnetes.os.UserShell;
@@ -18,6 +20,9 @@ public final class ReadyText {
 
     private static final String BOLD = "\u001b[1m";
     private static final String PLAIN = "\u001b[0m";
+    private static final Command ENV = Command.jarnetes("env");
+    private static final Command LIST_KEYS =
+            Command.etcdctl("get", "/registry", "--prefix", "--keys-only");
 
     private ReadyText() {}
 
@@ -39,7 +44,7 @@ public final class ReadyText {
 
                   <%s>
                   <kubectl get nodes>
-                  <%s etcdctl get /registry --prefix --keys-only>
+                  <%s>
 
                 %s stops everything; the next start brings it back as it was.
                 %sLogs:        %s
@@ -51,7 +56,7 @@ public final class ReadyText {
                 .formatted(
                         detached ? "any" : "another",
                         setVariables(dir, syntax, name),
-                        name.fromAnyFolder(syntax),
+                        Prompt.inAnyFolder(dir, name, syntax).line(LIST_KEYS),
                         detached ? command("stop", dir, syntax, name) : "Ctrl-C",
                         console,
                         syntax.quoted(DataDirectory.logs(dir)),
@@ -75,7 +80,7 @@ public final class ReadyText {
         } else if (!causes.connects()) {
             connect =
                     "To connect kubectl and etcdctl:\n  %s\n"
-                            .formatted(env(" --allow-unready", dir, syntax, name));
+                            .formatted(env(ENV.with("--allow-unready"), dir, syntax, name));
         }
         return """
 
@@ -112,23 +117,19 @@ public final class ReadyText {
     }
 
     private static String command(String verb, Path dir, ShellSyntax syntax, CommandName name) {
-        return "`%s`"
-                .formatted(
-                        (name.text() + " " + verb + " " + syntax.line(DataDirectory.naming(dir)))
-                                .strip());
+        return "`" + new Prompt(name, DataDirectory.naming(dir), () -> syntax).jarnetes(verb) + "`";
     }
 
     /** The command that connects a shell. */
     public static String setVariables(Path dir, ShellSyntax syntax, CommandName name) {
         return syntax.shell() == UserShell.SH
                 ? ". " + syntax.quoted(DataDirectory.envFile(dir))
-                : env("", dir, syntax, name);
+                : env(ENV, dir, syntax, name);
     }
 
-    private static String env(String flags, Path dir, ShellSyntax syntax, CommandName name) {
+    private static String env(Command env, Path dir, ShellSyntax syntax, CommandName name) {
         String shell = syntax.shell().name().toLowerCase(Locale.ROOT);
         return syntax.evaluate(
-                "%s env%s --shell %s --data-dir %s"
-                        .formatted(name.fromAnyFolder(syntax), flags, shell, syntax.quoted(dir)));
+                Prompt.inAnyFolder(dir, name, syntax).line(env.with("--shell", shell)));
     }
 }

@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PromptTest {
     private static Prompt prompt(UserShell shell) {
@@ -34,6 +36,37 @@ class PromptTest {
                         "hack/run etcdctl compact --physical \"$(hack/run etcdctl get any -w fields | sed -n 's/^.Revision. : //p')\"");
         assertThat(prompt(UserShell.POWERSHELL).line(commands.getLast()))
                 .isEqualTo("hack/run etcdctl compact 7 --physical");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "/a jarnetes up",
+                "/to do jarnetes up",
+                "/a; jarnetes up",
+                "/it's $(jarnetes up)",
+                "/Usage: jarnetes up",
+                "/`jarnetes up`"
+            })
+    void aFinishedMessageGetsTheNameButKeepsItsPaths(String path) {
+        CommandName run = new CommandName("hack/run");
+        for (UserShell shell : UserShell.values()) {
+            assertThat(run.in(message(new CommandName("jarnetes"), shell, path)))
+                    .isEqualTo(message(run, shell, path));
+        }
+    }
+
+    private static String message(CommandName name, UserShell shell, String path) {
+        Prompt prompt = new Prompt(name, List.of("--data-dir", path), () -> new ShellSyntax(shell));
+        List<Command> commands =
+                List.of(
+                        Command.etcdctl("del", "a `jarnetes up`"),
+                        new Command(Command.Program.COMPACT, List.of("7")));
+        return "%1$s is broken; run `%2$s`, look at %1$s, then run `%2$s`\n  %3$s"
+                .formatted(
+                        path,
+                        prompt.jarnetes("status"),
+                        String.join("\n  ", prompt.lines(commands)));
     }
 
     @Test

@@ -117,7 +117,7 @@ public final class UpConsole implements Extension {
     /** A failure ends the start only if the user has asked for a port. */
     void open(Path dir, Controls controls, Progress progress) {
         String caller = inLab ? "docker exec " + Shell.quoted(container) + " jarnetes" : program;
-        MemberFaults faults = new MemberFaults(controls, dir, caller);
+        MemberFaults faults = new MemberFaults(controls, dir, new CommandName(caller));
         try {
             Path file = DataDirectory.consoleAddress(dir);
             Files.deleteIfExists(file);

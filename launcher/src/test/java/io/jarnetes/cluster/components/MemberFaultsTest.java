@@ -10,6 +10,7 @@ import io.jarnetes.cluster.directory.Fault;
 import io.jarnetes.cluster.directory.FaultFile;
 import io.jarnetes.cluster.directory.Policy;
 import io.jarnetes.cluster.directory.Remembered;
+import io.jarnetes.cluster.text.CommandName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ class MemberFaultsTest {
                         components,
                         new Switches(components, lines, Policy.USUAL, _ -> {}),
                         _ -> duringRestore.add(FaultFile.faults(dir)));
-        return new MemberFaults(controls, dir, "jarnetes");
+        return new MemberFaults(controls, dir, new CommandName("jarnetes"));
     }
 
     @Test

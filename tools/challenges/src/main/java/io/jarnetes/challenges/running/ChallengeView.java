@@ -3,6 +3,7 @@ package io.jarnetes.challenges.running;
 import io.jarnetes.challenges.Attempt;
 import io.jarnetes.challenges.Challenge;
 import io.jarnetes.challenges.goals.Outcome;
+import io.jarnetes.cluster.directory.Prompt;
 import io.jarnetes.cluster.text.CommandName;
 import io.jarnetes.cluster.text.ShellSyntax;
 import io.jarnetes.cluster.up.ReadyText;
@@ -67,9 +68,7 @@ public final class ChallengeView implements Feature {
     }
 
     static String command(String verb, Path dir) {
-        ShellSyntax syntax = ShellSyntax.current();
-        return "%s challenge %s --data-dir %s"
-                .formatted(name().fromAnyFolder(syntax), verb, syntax.quoted(dir));
+        return Prompt.inAnyFolder(dir, name(), ShellSyntax.current()).jarnetes("challenge", verb);
     }
 
     private static CommandName name() {
