@@ -13,8 +13,6 @@ import io.jarnetes.cluster.directory.LabContainer;
 import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.cluster.manifests.Manifests;
 import io.jarnetes.cluster.members.OneCluster;
-import io.jarnetes.cluster.network.BindAddress;
-import io.jarnetes.cluster.network.Hosts;
 import io.jarnetes.cluster.text.CommandName;
 import io.jarnetes.cluster.text.ShellSyntax;
 import io.jarnetes.cluster.up.ClusterSetup;
@@ -59,67 +57,14 @@ public final class UpCommand extends OwnCommand {
             With --workers, Pods run in real containers.
             """;
 
-    private static final UpOptions DEFAULTS = UpOptions.usual(Path.of(UpOptions.DATA_DIR));
-    private static final List<String> MEDIA_TYPES =
-            List.of(DEFAULTS.storageMediaType(), "application/vnd.kubernetes.protobuf");
-
     private final Flag<String> dataDir = flags.dataDir("Directory for all data, keys and logs.");
-    private final Flag<Integer> members =
-            flags.number(
-                    "members",
-                    UpOptions.MEMBERS,
-                    1,
-                    UpOptions.MOST_MEMBERS,
-                    "Number of etcd members that a new cluster begins with.");
-    private final Flag<Integer> nodes =
-            flags.number(
-                    "nodes", DEFAULTS.nodes(), 0, Integer.MAX_VALUE, "Number of simulated nodes.");
-    private final WorkerFlags workers = new WorkerFlags(flags);
-    private final UpComponentFlags components = new UpComponentFlags(flags);
+    private final UpFlags optionFlags = new UpFlags(flags);
     private final Flag<Boolean> staticPods =
             flags.bool(
                     "static-pods",
                     false,
                     "Show the components as Pods in kube-system, and configure them by the files in manifests/, as with kubeadm. The data directory remembers this.");
-    private final Flag<String> bindAddress =
-            flags.string(
-                    "bind-address",
-                    UpOptions.LOOPBACK,
-                    "Where the API server and etcd's client ports listen: an address of this"
-                            + " machine, or 0.0.0.0 for all of them.");
-    private final Flag<List<String>> sans =
-            flags.strings(
-                    "san",
-                    List.of(),
-                    "Additional DNS names and IP addresses for the certificates of the API server"
-                            + " and etcd; those that it listens on are included anyway.");
-    private final Flag<Integer> apiserverPort =
-            flags.port("apiserver-port", DEFAULTS.apiserverPort(), "The API server's port.");
-    private final Flag<List<String>> clientPorts =
-            flags.strings(
-                    "etcd-client-ports",
-                    words(DEFAULTS.etcdClientPorts()),
-                    "Ports for etcd's clients, one for each member.");
-    private final Flag<List<String>> peerPorts =
-            flags.strings(
-                    "etcd-peer-ports",
-                    words(DEFAULTS.etcdPeerPorts()),
-                    "Ports for connections between etcd's members, one for each member.");
-    private final Flag<Boolean> ephemeral =
-            flags.bool(
-                    "ephemeral-ports",
-                    false,
-                    "Use any free ports instead of the usual ones, so that several control planes"
-                            + " can run at once.");
     private final ConsoleFlags consoleFlags = new ConsoleFlags(flags);
-    private final Flag<Boolean> insecureEtcd =
-            flags.bool("insecure-etcd", false, "Plain HTTP for etcd, without certificates.");
-    private final Flag<String> mediaType =
-            flags.string(
-                    "storage-media-type",
-                    DEFAULTS.storageMediaType(),
-                    "How objects are stored in etcd: application/json or"
-                            + " application/vnd.kubernetes.protobuf.");
     private final Flag<Boolean> printCommands =
             flags.bool(
                     "print-commands",
@@ -127,8 +72,6 @@ public final class UpCommand extends OwnCommand {
                     "Print the command line of every component, to start each in a process of its"
                             + " own, and do nothing else. Flags that upstream lacks are named on"
                             + " standard error.");
-    private final Flag<Integer> verbosity =
-            flags.number("v", 0, 0, Integer.MAX_VALUE, "Verbosity of the logs.");
 
     private final Flag<Boolean> temporary =
             flags.bool(
@@ -152,12 +95,7 @@ public final class UpCommand extends OwnCommand {
 
     public UpCommand() {
         super("up", USAGE);
-        flags.shorthand('v', verbosity);
         flags.shorthand('d', detach);
-    }
-
-    private static List<String> words(List<Integer> ports) {
-        return ports.stream().map(String::valueOf).toList();
     }
 
     @Override
@@ -180,12 +118,17 @@ public final class UpCommand extends OwnCommand {
         checkStaticPods(dir);
         boolean inLab = LabContainer.isIndicatedBy(invocation.env());
         UpConsole console =
-                consoleFlags.console(temporary.get(), ephemeral.get(), inLab, invocation.env());
+                consoleFlags.console(
+                        temporary.get(), optionFlags.ephemeral(), inLab, invocation.env());
         if (printCommands.get()) {
             // For a running control plane, prints the commands that match how it was started.
             boolean runs = DirectoryLock.isHeld(dir);
             UpOptions options =
-                    options(dir, runs ? remembered.lastStart() : usual(remembered, dir), runs);
+                    optionFlags.options(
+                            dir,
+                            runs ? remembered.lastStart() : usual(remembered, dir),
+                            runs,
+                            temporary.get());
             PrintedCommands printed =
                     PrintedCommands.of(
                             options,
@@ -198,7 +141,8 @@ public final class UpCommand extends OwnCommand {
             printed.notes().forEach(invocation.err()::println);
             return 0;
         }
-        UpOptions options = options(dir, usual(remembered, dir), false);
+        UpOptions options =
+                optionFlags.options(dir, usual(remembered, dir), false, temporary.get());
         // This comes before --detach, which may stop an earlier process.
         if (!from.get().isEmpty() && !inLab && OneCluster.hasData(dir)) {
             throw new UserException(
@@ -229,7 +173,9 @@ public final class UpCommand extends OwnCommand {
         }
         try (SavedCluster saved = saved(dir, remembered, inLab, invocation)) {
             if (saved != null) {
-                options = options(dir, saved.over(usual(remembered, dir)), false);
+                options =
+                        optionFlags.options(
+                                dir, saved.over(usual(remembered, dir)), false, temporary.get());
             }
             return temporary.get()
                     ? upTemporary(options, inLab, saved, console, invocation)
@@ -394,61 +340,10 @@ public final class UpCommand extends OwnCommand {
         return remembered.insecureEtcd() ? usual.withInsecureEtcd() : usual;
     }
 
-    /**
-     * The options that result from the flags.
-     *
-     * @param before the options for flags that aren't given
-     * @param running whether {@code before} belongs to a running control plane, whose ports are
-     *     known
-     */
-    private UpOptions options(Path dir, UpOptions before, boolean running) {
-        oneOf(mediaType, MEDIA_TYPES);
-        BindAddress.of(bindAddress.get());
-        Hosts.checkSans(sans.get());
-        boolean checks = running ? before.components().checkPods() : !temporary.get();
-        boolean free = ephemeral.get() && !running;
-        UpOptions usual =
-                before.withMembers(chosen(members, before.members()))
-                        .withWorkers(workers.options(before.workers()))
-                        .withComponents(components.options(before.components(), checks));
-        return new UpOptions(
-                dir,
-                usual.members(),
-                chosen(nodes, usual.nodes()),
-                chosen(bindAddress, usual.bindAddress()),
-                chosen(apiserverPort, free ? 0 : usual.apiserverPort()),
-                ports(clientPorts, free, usual.etcdClientPorts()),
-                ports(peerPorts, free, usual.etcdPeerPorts()),
-                free ? 0 : usual.controllerManagerPort(),
-                free ? 0 : usual.schedulerPort(),
-                chosen(insecureEtcd, usual.insecureEtcd()),
-                chosen(mediaType, usual.storageMediaType()),
-                chosen(verbosity, usual.verbosity()),
-                usual.temporary(),
-                chosen(sans, usual.sans()),
-                usual.workers(),
-                usual.components());
-    }
-
-    private static List<Integer> ports(Flag<List<String>> flag, boolean free, List<Integer> usual) {
-        if (flag.changed()) {
-            return OwnFlags.ports(flag);
-        }
-        return free ? List.of() : usual;
-    }
-
     private static void notTogether(Flag<?> one, Flag<Boolean> other) {
         if (one.changed() && !Boolean.FALSE.equals(one.get()) && other.get()) {
             throw new UserException(
                     "--%s can't be used with --%s".formatted(one.name(), other.name()));
-        }
-    }
-
-    private static void oneOf(Flag<String> flag, List<String> words) {
-        if (!words.contains(flag.get())) {
-            throw new UserException(
-                    "--%s %s: must be %s"
-                            .formatted(flag.name(), flag.get(), String.join(" or ", words)));
         }
     }
 }

@@ -1,0 +1,176 @@
+package io.jarnetes.launcher.cli;
+
+import static io.jarnetes.launcher.cli.OwnCommand.chosen;
+
+import io.jarnetes.base.flags.Flag;
+import io.jarnetes.cluster.network.BindAddress;
+import io.jarnetes.cluster.network.Hosts;
+import io.jarnetes.launcher.ComponentOptions;
+import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.launcher.text.UserException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The flags of {@code up} that become {@link UpOptions}. */
+final class UpFlags {
+
+    private static final UpOptions DEFAULTS = UpOptions.usual(Path.of(UpOptions.DATA_DIR));
+    private static final List<String> MEDIA_TYPES =
+            List.of(DEFAULTS.storageMediaType(), "application/vnd.kubernetes.protobuf");
+
+    private final Flag<Integer> members;
+    private final Flag<Integer> nodes;
+    private final WorkerFlags workers;
+    private final Flag<String> bindAddress;
+    private final Flag<List<String>> sans;
+    private final Flag<Integer> apiserverPort;
+    private final Flag<List<String>> clientPorts;
+    private final Flag<List<String>> peerPorts;
+    private final Flag<Boolean> ephemeral;
+    private final Flag<Boolean> insecureEtcd;
+    private final Flag<String> mediaType;
+    private final Flag<Integer> verbosity;
+    private final Flag<Boolean> apiOnly;
+    private final Flag<Boolean> checkPods;
+    private final Map<String, Flag<List<String>>> args = new HashMap<>();
+
+    UpFlags(OwnFlags flags) {
+        members =
+                flags.number(
+                        "members",
+                        UpOptions.MEMBERS,
+                        1,
+                        UpOptions.MOST_MEMBERS,
+                        "Number of etcd members that a new cluster begins with.");
+        nodes =
+                flags.number(
+                        "nodes",
+                        DEFAULTS.nodes(),
+                        0,
+                        Integer.MAX_VALUE,
+                        "Number of simulated nodes.");
+        workers = new WorkerFlags(flags);
+        bindAddress =
+                flags.string(
+                        "bind-address",
+                        UpOptions.LOOPBACK,
+                        "Where the API server and etcd's client ports listen: an address of this"
+                                + " machine, or 0.0.0.0 for all of them.");
+        sans =
+                flags.strings(
+                        "san",
+                        List.of(),
+                        "Additional DNS names and IP addresses for the certificates of the API server"
+                                + " and etcd; those that it listens on are included anyway.");
+        apiserverPort =
+                flags.port("apiserver-port", DEFAULTS.apiserverPort(), "The API server's port.");
+        clientPorts =
+                flags.strings(
+                        "etcd-client-ports",
+                        words(DEFAULTS.etcdClientPorts()),
+                        "Ports for etcd's clients, one for each member.");
+        peerPorts =
+                flags.strings(
+                        "etcd-peer-ports",
+                        words(DEFAULTS.etcdPeerPorts()),
+                        "Ports for connections between etcd's members, one for each member.");
+        ephemeral =
+                flags.bool(
+                        "ephemeral-ports",
+                        false,
+                        "Use any free ports instead of the usual ones, so that several control planes"
+                                + " can run at once.");
+        insecureEtcd =
+                flags.bool("insecure-etcd", false, "Plain HTTP for etcd, without certificates.");
+        mediaType =
+                flags.string(
+                        "storage-media-type",
+                        DEFAULTS.storageMediaType(),
+                        "How objects are stored in etcd: application/json or"
+                                + " application/vnd.kubernetes.protobuf.");
+        verbosity = flags.number("v", 0, 0, Integer.MAX_VALUE, "Verbosity of the logs.");
+        flags.shorthand('v', verbosity);
+        apiOnly =
+                flags.bool(
+                        "api-only",
+                        false,
+                        "Run only etcd and the API server, without controllers, scheduler and"
+                                + " nodes. Pods then need no ServiceAccount.");
+        checkPods =
+                flags.bool(
+                        "check-pods",
+                        true,
+                        "Have simulated nodes check Pods as a kubelet does. If false, which is the"
+                                + " default with --temporary, Pods become ready whatever they refer to or run.");
+        for (String program : ComponentOptions.PROGRAMS) {
+            String usage =
+                    "A flag for %s, as NAME=VALUE, which replaces ours; may be repeated."
+                            .formatted(program);
+            args.put(program, flags.all().stringArray(program + "-arg", List.of(), usage));
+        }
+    }
+
+    boolean ephemeral() {
+        return ephemeral.get();
+    }
+
+    /**
+     * The options that result from the flags.
+     *
+     * @param before the options for flags that aren't given
+     * @param running whether {@code before} belongs to a running control plane, whose ports are
+     *     known
+     */
+    UpOptions options(Path dir, UpOptions before, boolean running, boolean temporary) {
+        if (!MEDIA_TYPES.contains(mediaType.get())) {
+            throw new UserException(
+                    "--storage-media-type %s: must be %s"
+                            .formatted(mediaType.get(), String.join(" or ", MEDIA_TYPES)));
+        }
+        BindAddress.of(bindAddress.get());
+        Hosts.checkSans(sans.get());
+        boolean checks = running ? before.components().checkPods() : !temporary;
+        boolean free = ephemeral.get() && !running;
+        UpOptions usual =
+                before.withMembers(chosen(members, before.members()))
+                        .withWorkers(workers.options(before.workers()))
+                        .withComponents(components(before.components(), checks));
+        return new UpOptions(
+                dir,
+                usual.members(),
+                chosen(nodes, usual.nodes()),
+                chosen(bindAddress, usual.bindAddress()),
+                chosen(apiserverPort, free ? 0 : usual.apiserverPort()),
+                ports(clientPorts, free, usual.etcdClientPorts()),
+                ports(peerPorts, free, usual.etcdPeerPorts()),
+                free ? 0 : usual.controllerManagerPort(),
+                free ? 0 : usual.schedulerPort(),
+                chosen(insecureEtcd, usual.insecureEtcd()),
+                chosen(mediaType, usual.storageMediaType()),
+                chosen(verbosity, usual.verbosity()),
+                usual.temporary(),
+                chosen(sans, usual.sans()),
+                usual.workers(),
+                usual.components());
+    }
+
+    private static List<Integer> ports(Flag<List<String>> flag, boolean free, List<Integer> usual) {
+        if (flag.changed()) {
+            return OwnFlags.ports(flag);
+        }
+        return free ? List.of() : usual;
+    }
+
+    private static List<String> words(List<Integer> ports) {
+        return ports.stream().map(String::valueOf).toList();
+    }
+
+    private ComponentOptions components(ComponentOptions before, boolean checks) {
+        Map<String, List<String>> given = new HashMap<>();
+        args.forEach((program, flag) -> given.put(program, chosen(flag, before.args(program))));
+        return new ComponentOptions(
+                chosen(apiOnly, before.apiOnly()), given, chosen(checkPods, checks));
+    }
+}
