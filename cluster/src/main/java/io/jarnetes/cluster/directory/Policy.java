@@ -6,19 +6,19 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * What commands say and do about damage in a data directory. A tool that breaks a cluster on
- * purpose has a policy of its own, so that the damage is neither explained nor undone.
+ * Decides how commands treat damage in a data directory. Usually they explain it and repair what
+ * they can. A tool that breaks a cluster on purpose supplies a policy that does neither.
  */
 public interface Policy {
 
     Policy USUAL = new Policy() {};
 
-    /** Whether messages may point at the cause of damage. */
+    /** Whether messages may say what has caused the damage. */
     default boolean explains() {
         return true;
     }
 
-    /** The end of an error message: this cure, or a substitute. */
+    /** Returns the advice that ends an error message, or a text that hides this advice. */
     default String cure(String cure) {
         return cure;
     }
@@ -28,17 +28,17 @@ public interface Policy {
     }
 
     /**
-     * Whether the cluster is meant to work. Only then does a start repair files, and a restore
-     * insist on readiness.
+     * False if the cluster is broken on purpose. Then a start doesn't repair files, and a restore
+     * succeeds even if the cluster doesn't become ready.
      */
     default boolean expectsHealth() {
         return true;
     }
 
     /**
-     * Whether a tool has made the directory and chosen the flags. Then the user isn't blamed for
-     * either, a failed first start deletes nothing, and connected shells get {@link
-     * DataDirectory#VARIABLE}.
+     * True if a tool, not the user, has created the directory and chosen the flags. Then a start
+     * accepts unknown files, keeps running when a component rejects a flag, and deletes nothing if
+     * it fails. Connected shells also get {@link DataDirectory#VARIABLE}.
      */
     default boolean isManaged() {
         return false;
@@ -54,12 +54,12 @@ public interface Policy {
         return Optional.empty();
     }
 
-    /** The {@link StoppedFile}; empty if each start runs all components. */
+    /** The path of the {@link StoppedFile}; empty if each start runs all components. */
     default Optional<Path> stoppedFile() {
         return Optional.empty();
     }
 
-    /** The error of a command that needs a running control plane. */
+    /** The error message for a command that finds no running control plane. */
     default String nothingRuns(Path dir) {
         return "no control plane is ready on %s; start one with `jarnetes up --data-dir %s`"
                 .formatted(dir, ShellSyntax.current().quoted(dir));
@@ -76,7 +76,7 @@ public interface Policy {
         return new Container("JARNETES_UP_HOST", "stop the container");
     }
 
-    /** The lines that follow the exports when a shell is connected. */
+    /** Further lines for the script that connects a shell, after its variables. */
     default String shellLines(UserShell shell) {
         return "";
     }

@@ -12,6 +12,7 @@ import io.jarnetes.cluster.advice.Finding;
 import io.jarnetes.cluster.components.ControlClient;
 import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.DirectoryLock;
+import io.jarnetes.cluster.directory.Policy;
 import io.jarnetes.cluster.directory.Prompt;
 import io.jarnetes.cluster.observe.ComponentHealth;
 import io.jarnetes.cluster.text.CommandName;
@@ -56,13 +57,14 @@ public final class StatusCommand extends OwnCommand {
             throw new UserException("--output %s: must be text or json".formatted(output.get()));
         }
         Path dir = OwnFlags.directory(dataDir);
+        Policy policy = ChallengePolicy.orUsual(dir);
         if (!DirectoryLock.isHeld(dir)) {
-            throw new UserException(ChallengePolicy.orUsual(dir).nothingRuns(dir));
+            throw new UserException(policy.nothingRuns(dir));
         }
         CommandName name = CommandName.of(invocation.env());
         Prompt prompt = Prompt.of(dir, name);
-        Diagnosis diagnosis = LiveFacts.diagnose(dir, ChallengePolicy.orUsual(dir), prompt, true);
-        List<Finding> findings = findings(dir, diagnosis, invocation);
+        Diagnosis diagnosis = LiveFacts.diagnose(dir, policy, prompt, true);
+        List<Finding> findings = findings(dir, policy, diagnosis, invocation);
         if (output.get().equals("json")) {
             invocation.out().println(json(findings, diagnosis, prompt).toPrettyString());
         } else {
@@ -78,7 +80,8 @@ public final class StatusCommand extends OwnCommand {
     }
 
     /** Many challenges break no component, so only their goals show that something is wrong. */
-    private List<Finding> findings(Path dir, Diagnosis diagnosis, Invocation invocation) {
+    private List<Finding> findings(
+            Path dir, Policy policy, Diagnosis diagnosis, Invocation invocation) {
         if (!ChallengeFiles.isChallenge(dir)
                 || !Files.exists(DataDirectory.envFile(dir))
                 || !diagnosis.table().healthy()) {
@@ -86,11 +89,7 @@ public final class StatusCommand extends OwnCommand {
         }
         List<String> unmet =
                 GoalLines.read(
-                                ControlClient.of(
-                                                dir,
-                                                ChallengePolicy.orUsual(dir),
-                                                invocation,
-                                                name())
+                                ControlClient.of(dir, policy, invocation, name())
                                         .ask(RunningChallenge.CHECK))
                         .stream()
                         .filter(goal -> !goal.met())

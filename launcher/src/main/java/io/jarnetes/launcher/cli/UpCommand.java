@@ -10,6 +10,7 @@ import io.jarnetes.challenges.files.ChallengePolicy;
 import io.jarnetes.challenges.running.ChallengeOptions;
 import io.jarnetes.cluster.directory.DirectoryLock;
 import io.jarnetes.cluster.directory.LabContainer;
+import io.jarnetes.cluster.directory.Policy;
 import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.cluster.manifests.Manifests;
 import io.jarnetes.cluster.members.OneCluster;
@@ -116,6 +117,7 @@ public final class UpCommand extends OwnCommand {
     private int run(Path dir, Invocation invocation) throws IOException {
         Remembered remembered = Remembered.read(dir);
         checkStaticPods(dir);
+        Policy policy = ChallengePolicy.orUsual(dir);
         boolean inLab = LabContainer.isIndicatedBy(invocation.env());
         UpConsole console =
                 consoleFlags.console(
@@ -131,11 +133,7 @@ public final class UpCommand extends OwnCommand {
                             temporary.get());
             PrintedCommands printed =
                     PrintedCommands.of(
-                            options,
-                            ChallengePolicy.orUsual(dir),
-                            inLab,
-                            remembered,
-                            CommandName.of(invocation.env()));
+                            options, policy, inLab, remembered, CommandName.of(invocation.env()));
             printed.commands().forEach(invocation.out()::println);
             invocation.out().flush();
             printed.notes().forEach(invocation.err()::println);
@@ -153,7 +151,7 @@ public final class UpCommand extends OwnCommand {
             Platform.current().leaveTerminal();
         } else if (detach.get()) {
             int status =
-                    new Detached(dir, ChallengePolicy.orUsual(dir), invocation)
+                    new Detached(dir, policy, invocation)
                             .start(
                                     from.changed() && Backup.isStream(Path.of(from.get()))
                                             ? () -> Backup.stream(Path.of(from.get()))

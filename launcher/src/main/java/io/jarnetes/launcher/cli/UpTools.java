@@ -39,18 +39,18 @@ public final class UpTools {
                 console.show(challenge);
             }
         }
+        Policy policy = ChallengePolicy.orUsual(dir);
         return new StartPlan.Tools(
-                ChallengePolicy.orUsual(dir),
-                new Status(dir),
+                policy,
+                new Status(dir, policy),
                 extensions,
                 Map.of(WorkerLines.SUPPORT, WorkerSupportCommand::new));
     }
 
-    private record Status(Path dir) implements Diagnoser {
+    private record Status(Path dir, Policy policy) implements Diagnoser {
         @Override
         public List<Finding> causes() {
-            Diagnosis found =
-                    LiveFacts.diagnose(dir, ChallengePolicy.orUsual(dir), Prompt.of(dir), false);
+            Diagnosis found = LiveFacts.diagnose(dir, policy, Prompt.of(dir), false);
             // A start that stalls before a challenge's set-up has nothing to hide.
             return ChallengeFiles.isBuilt(dir)
                     ? Symptoms.insteadOf(found.causes(), found.table())
@@ -59,7 +59,7 @@ public final class UpTools {
 
         @Override
         public List<Finding> faultyKeys() {
-            if (!ChallengePolicy.orUsual(dir).explains()) {
+            if (!policy.explains()) {
                 return List.of();
             }
             try (Observer observer = Observer.of(dir)) {
