@@ -23,6 +23,9 @@ public final class DataDirectory implements AutoCloseable {
     /** Names the data directory for commands that get no {@code --data-dir}. */
     public static final String VARIABLE = "JARNETES_DATA_DIR";
 
+    /** Begins the name of the temporary file that the two processes of {@code --detach} share. */
+    public static final String OUTCOME_PREFIX = "jarnetes.start-";
+
     private static final String LOGS = "logs";
     private static final String SNAPSHOTS = "snapshots";
 
@@ -114,7 +117,7 @@ public final class DataDirectory implements AutoCloseable {
             List<String> others =
                     files.filter(file -> !isJoinFolder(file))
                             .map(file -> String.valueOf(file.getFileName()))
-                            .filter(name -> !WITHOUT_CLUSTER.contains(name))
+                            .filter(DataDirectory::needsCluster)
                             .sorted()
                             .toList();
             if (!others.isEmpty()) {
@@ -125,6 +128,10 @@ public final class DataDirectory implements AutoCloseable {
         } catch (IOException e) {
             throw UserException.because("the data directory can't be read", e);
         }
+    }
+
+    private static boolean needsCluster(String name) {
+        return !WITHOUT_CLUSTER.contains(name) && !name.startsWith(OUTCOME_PREFIX);
     }
 
     /** Workers mount this folder, so Docker may have created it, and it must stay the same one. */
@@ -190,7 +197,7 @@ public final class DataDirectory implements AutoCloseable {
         try {
             for (Path entry : entries()) {
                 String name = String.valueOf(entry.getFileName());
-                if (!WITHOUT_CLUSTER.contains(name) && (made || !isJoinFolder(entry))) {
+                if (needsCluster(name) && (made || !isJoinFolder(entry))) {
                     Folders.delete(entry);
                 }
             }

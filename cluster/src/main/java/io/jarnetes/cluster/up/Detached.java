@@ -37,7 +37,7 @@ public final class Detached {
     public static final List<String> OPTION_VARIABLES =
             List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
-    /** Names the file of the {@link StartOutcome}, in the folder of logs. */
+    /** Names the file of the {@link StartOutcome}, in the data directory. */
     static final String PROPERTY = "jarnetes.detached";
 
     private static final String ERROR = "up: ";
@@ -87,7 +87,7 @@ public final class Detached {
             Files.createDirectories(directory.logs());
             Files.write(log, new byte[0]);
         }
-        Path outcome = Files.createTempFile(DataDirectory.logs(dir), ".start-", "");
+        Path outcome = Files.createTempFile(dir, DataDirectory.OUTCOME_PREFIX, "");
         try (InputStream output = Files.newInputStream(log)) {
             StartOutcome.OPEN.write(outcome);
             Process process = builder(pipe != null, outcome).start();

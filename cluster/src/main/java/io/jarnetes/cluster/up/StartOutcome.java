@@ -1,7 +1,6 @@
 package io.jarnetes.cluster.up;
 
 import io.jarnetes.base.Failure;
-import io.jarnetes.cluster.directory.DataDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -38,7 +37,9 @@ public record StartOutcome(State state, Failure.Kind kind, long errorsFrom) {
         }
         Path file = file(dir);
         try {
-            long from = state == State.FAILING ? Files.size(Detached.log(dir)) : Long.MAX_VALUE;
+            // A deleted log has the length 0, so all further output counts as errors.
+            long from =
+                    state == State.FAILING ? Detached.log(dir).toFile().length() : Long.MAX_VALUE;
             new StartOutcome(state, kind, Math.min(from, read(file).errorsFrom)).write(file);
         } catch (IOException e) {
             // The first process has returned, and deleted the file.
@@ -47,7 +48,7 @@ public record StartOutcome(State state, Failure.Kind kind, long errorsFrom) {
 
     /** Only for the second process, which must not delete this file. */
     public static Path file(Path dir) {
-        return DataDirectory.logs(dir).resolve(System.getProperty(Detached.PROPERTY));
+        return dir.resolve(System.getProperty(Detached.PROPERTY));
     }
 
     void write(Path file) throws IOException {

@@ -7,8 +7,10 @@ import io.jarnetes.base.Failure.Kind;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.cluster.directory.Policy;
+import io.jarnetes.os.Folders;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -18,7 +20,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A challenge repeats its start on other ports only after {@link Kind#PORT_IN_USE}. */
@@ -27,7 +32,8 @@ class DetachedTest {
 
     private final ByteArrayOutputStream errors = new ByteArrayOutputStream();
 
-    private Kind failure(String flag) throws IOException {
+    private Kind failure(String flag, Detached.@Nullable Pipe pipe, String error)
+            throws IOException {
         List<Failure> failures = new ArrayList<>();
         Invocation invocation =
                 new Invocation(
@@ -39,10 +45,10 @@ class DetachedTest {
                         new ServerTime(),
                         _ -> {},
                         failures::add);
-        assertThat(new Detached(dir, Policy.USUAL, invocation).start(null)).isEqualTo(1);
+        assertThat(new Detached(dir, Policy.USUAL, invocation).start(pipe)).isEqualTo(1);
         assertThat(errors.toString(StandardCharsets.UTF_8))
                 .startsWith("up: ")
-                .contains(" is in use")
+                .contains(error)
                 .hasLineCount(1);
         return failures.getFirst().kind();
     }
@@ -50,13 +56,26 @@ class DetachedTest {
     @Test
     void aTakenPortIsReported() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            assertThat(failure("--apiserver-port=" + taken.getLocalPort()))
+            assertThat(failure("--apiserver-port=" + taken.getLocalPort(), null, " is in use"))
                     .isEqualTo(Kind.PORT_IN_USE);
         }
     }
 
     @Test
     void anErrorThatOnlyQuotesThoseWordsIsNot() throws IOException {
-        assertThat(failure("--from=" + dir.resolve("port 80 is in use"))).isEqualTo(Kind.OTHER);
+        assertThat(failure("--from=" + dir.resolve("port 80 is in use"), null, " is in use"))
+                .isEqualTo(Kind.OTHER);
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "an open log can't be deleted")
+    void theOutcomeArrivesAlthoughTheLogsAreDeleted() throws IOException {
+        // The second process waits for this input.
+        Detached.Pipe pipe =
+                () -> {
+                    Folders.delete(dir.resolve("logs"));
+                    return InputStream.nullInputStream();
+                };
+        assertThat(failure("--members=1", pipe, "empty")).isEqualTo(Kind.OTHER);
     }
 }
