@@ -11,6 +11,7 @@ import io.jarnetes.base.Load;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.cluster.observe.ObservedMember;
 import io.jarnetes.cluster.observe.Observer;
+import io.jarnetes.cluster.observe.UpstreamTexts;
 import io.jarnetes.etcd.ctl.client.ClientException;
 import io.jarnetes.etcd.ctl.etcdctl.MemberReader;
 import io.jarnetes.etcd.ctl.etcdctl.MemberReader.Stored;
@@ -159,7 +160,7 @@ public final class UnreadableValues implements AutoCloseable {
         for (int tried = 0; tried < members.size(); tried++) {
             try {
                 if (members.getFirst().isCurrentNow()) {
-                    request.accept(members.getFirst().asApiServer());
+                    call(members.getFirst(), request);
                     return;
                 }
             } catch (ClientException e) {
@@ -170,6 +171,18 @@ public final class UnreadableValues implements AutoCloseable {
             Collections.rotate(members, -1);
         }
         throw new IOException("etcd doesn't answer, or refuses the request");
+    }
+
+    /** Uses the API server's certificate only if etcd demands it, because it may be damaged too. */
+    private static void call(ObservedMember member, Consumer<MemberReader> request) {
+        try {
+            request.accept(member.reader());
+        } catch (ClientException e) {
+            if (UpstreamTexts.etcdError(e) != UpstreamTexts.EtcdError.DENIED) {
+                throw e;
+            }
+            request.accept(member.asApiServer());
+        }
     }
 
     /** Names the first item, and counts the others. */
