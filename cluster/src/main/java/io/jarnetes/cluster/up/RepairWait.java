@@ -109,8 +109,7 @@ public final class RepairWait implements AutoCloseable {
 
     /** Counts its pauses instead of reading a clock, so that a laptop's sleep doesn't count. */
     private void watch() {
-        while (closed.pause(fileWritten || deadline != null ? POLL : HEALTHY_POLL)
-                && !invocation.stop().isDone()) {
+        while (closed.pause(isUrgent() ? POLL : HEALTHY_POLL) && !invocation.stop().isDone()) {
             RepairDeadline limit = deadline;
             if (fileWritten && file.directoryIsGone()) {
                 abandon();
@@ -120,6 +119,11 @@ public final class RepairWait implements AutoCloseable {
                 followEtcd();
             }
         }
+    }
+
+    /** A script doesn't know that a process was left behind, even after that has become ready. */
+    private synchronized boolean isUrgent() {
+        return deadline != null || (fileWritten && (leftBehind || !causes.isEmpty()));
     }
 
     private void followEtcd() {

@@ -9,6 +9,7 @@ import io.jarnetes.cluster.network.Answer;
 import io.jarnetes.cluster.network.ApiProbe;
 import io.jarnetes.cluster.observe.Observer;
 import io.jarnetes.cluster.timeout.ProgressTimeout;
+import io.jarnetes.cluster.timeout.StopSignal;
 import io.jarnetes.etcd.ctl.client.ClientException;
 import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.Resource;
@@ -42,7 +43,7 @@ final class Inspection implements AutoCloseable {
     /** For a server that has shown that it works, and so is at worst slow. */
     private static final Duration REQUEST_LIMIT = Duration.ofSeconds(10);
 
-    private static final Duration POLL = Duration.ofMillis(1);
+    private static final Duration POLL = Duration.ofMillis(20);
 
     final Path dir;
     final Baseline baseline;
@@ -105,10 +106,20 @@ final class Inspection implements AutoCloseable {
         return observer.once(
                 "promptly " + key,
                 () -> {
-                    Future<T> answer = observer.aside(request);
-                    if (!new ProgressTimeout(SILENCE_LIMIT, firstAnswers::get)
-                            .await(POLL, answer::isDone)) {
-                        throw silent;
+                    StopSignal answered = new StopSignal();
+                    Future<T> answer =
+                            observer.aside(() -> {
+                                try {
+                                    return request.get();
+                                } finally {
+                                    answered.stop();
+                                }
+                            });
+                    ProgressTimeout timeout = new ProgressTimeout(SILENCE_LIMIT, firstAnswers::get);
+                    while (!answer.isDone() && answered.pause(POLL)) {
+                        if (timeout.exhausted()) {
+                            throw silent;
+                        }
                     }
                     firstAnswers.incrementAndGet();
                     return Observer.result(answer);
