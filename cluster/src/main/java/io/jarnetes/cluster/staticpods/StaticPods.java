@@ -256,7 +256,8 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
         if (!files.equals(reviewed)) {
             reviewed = files;
             List<String> now =
-                    new ManifestReview(manifests).warnings(files, applied.keySet(), true);
+                    new ManifestReview(manifests)
+                            .warnings(files, applied.keySet(), policy.explains());
             now.stream().filter(text -> !warnings.contains(text)).forEach(notices);
             warnings = now;
             chosen.values().stream()
