@@ -29,6 +29,10 @@ public final class StatusFile {
     /** ASCII's unit separator precedes each part of a failure. Older releases write no failure. */
     private static final String PART = "\037";
 
+    /** A restart of {@code up} isn't advised, because a running member may have the last copy. */
+    private static final String OLDER_RELEASE =
+            "; an older release runs this cluster, and its own `status` may know a better repair";
+
     /**
      * @param failure why it last ended; null if it never has, or somebody has started it since
      */
@@ -85,20 +89,21 @@ public final class StatusFile {
     private static Entry parse(String line) {
         String[] fields = line.split("\t", FIELDS);
         String[] parts = fields[4].split(PART, -1);
+        State state = State.valueOf(fields[1]);
+        boolean untyped = parts.length == 1 && (state == State.WAITING || state == State.FAILED);
         ComponentStatus status =
                 new ComponentStatus(
                         fields[0],
-                        State.valueOf(fields[1]),
+                        state,
                         Integer.parseInt(fields[2]),
-                        parts[0],
+                        untyped ? parts[0] + OLDER_RELEASE : parts[0],
                         fields[3].isEmpty() ? null : Instant.parse(fields[3]));
         if (parts.length > 1) {
             return new Entry(
                     status,
                     new Failure(Failure.Kind.named(parts[1]), parts[2], parts[3], parts[4]));
         }
-        boolean ended = status.state() == State.WAITING || status.state() == State.FAILED;
-        return new Entry(status, ended ? new Failure(Failure.Kind.OTHER, parts[0]) : null);
+        return new Entry(status, untyped ? new Failure(Failure.Kind.OTHER, parts[0]) : null);
     }
 
     static void delete(Path dir) throws IOException {

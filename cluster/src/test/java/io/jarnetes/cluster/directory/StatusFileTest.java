@@ -37,6 +37,8 @@ class StatusFileTest {
         Files.writeString(dir.resolve("jarnetes.status"), "etcd-1\tFAILED\t0\t\t" + reason + "\n");
         assertThat(StatusFile.entries(dir).getFirst().failure())
                 .isEqualTo(new Failure(Kind.OTHER, "corrupt"));
+        assertThat(StatusFile.read(dir).getFirst().lastReason().contains("older release"))
+                .isEqualTo(reason.equals("corrupt"));
     }
 
     @Test

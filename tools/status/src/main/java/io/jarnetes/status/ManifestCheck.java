@@ -1,6 +1,5 @@
 package io.jarnetes.status;
 
-import io.jarnetes.base.Failure;
 import io.jarnetes.cluster.directory.MemberList;
 import io.jarnetes.cluster.directory.MemberSlot;
 import io.jarnetes.cluster.observe.Health;
@@ -13,18 +12,12 @@ import io.jarnetes.status.ClusterFacts.StaticPod;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /** Finds manifests that are missing or invalid, and edits that have broken a component. */
 record ManifestCheck(Evidence seen, Findings found) {
 
     private static final String API_SERVER = "kube-apiserver";
-    private static final Set<Failure.Kind> OF_SETTINGS =
-            Set.of(
-                    Failure.Kind.FLAG,
-                    Failure.Kind.FLAG_VALUE,
-                    Failure.Kind.PORT_IN_USE,
-                    Failure.Kind.OTHER);
+
     private static final String NO_PODS = "no Pods are created or scheduled";
 
     /**
@@ -118,7 +111,13 @@ record ManifestCheck(Evidence seen, Findings found) {
         String afterEdit = afterEdit(manifest);
         // A component in a crash loop is briefly RUNNING, so also check its last error.
         boolean refused =
-                seen.failure(name).isPresent() && OF_SETTINGS.contains(seen.failureKind(name));
+                switch (seen.failureKind(name)) {
+                    case FLAG, FLAG_VALUE -> true;
+                    // A restart may have overcome these.
+                    case PORT_IN_USE, OTHER ->
+                            seen.failure(name).isPresent() && !hasOtherCause(name, manifest);
+                    default -> false;
+                };
         if ((!seen.runs(name) || refused) && !seen.isVictim(name)) {
             add(name, name + " fails" + afterEdit + ": " + seen.lastError(name), true);
 
