@@ -1,5 +1,7 @@
 package io.jarnetes.cluster.directory;
 
+import java.util.Optional;
+
 /** The policy of a tool that has broken a cluster on purpose. */
 public record SecretivePolicy() implements Policy {
 
@@ -13,5 +15,10 @@ public record SecretivePolicy() implements Policy {
     @Override
     public String cure(String cure) {
         return HINT;
+    }
+
+    @Override
+    public Optional<String> refusesMend() {
+        return Optional.of(HINT);
     }
 }

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.base.output.Suggestion;
+import io.jarnetes.cluster.directory.RepairFile;
 import io.jarnetes.cluster.text.CommandName;
 import io.jarnetes.cluster.text.TextEncoding;
 import io.jarnetes.launcher.Commands;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Which program a command line calls and under which name, and how typing mistakes are reported.
@@ -112,5 +115,14 @@ class CommandLineTest {
                 .hasMessage(
                         "\"/home/j??rgen\" has characters beyond ASCII, which Java can't read in"
                                 + " the locale of this shell: set LC_ALL=C.UTF-8 and try again");
+    }
+
+    @Test
+    void aCommandCountsAsARepairInProgress(@TempDir Path data) throws Exception {
+        RepairFile file = new RepairFile(data);
+        assertThat(file.write(false)).isTrue();
+        long before = file.touched();
+        Commands.run(new SnapshotCommand(), "list", "--data-dir=" + data);
+        assertThat(file.touched()).isNotEqualTo(before);
     }
 }

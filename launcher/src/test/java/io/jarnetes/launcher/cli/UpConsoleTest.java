@@ -117,4 +117,11 @@ class UpConsoleTest {
         assertThat(ReadyText.consoleLine(dir, true)).isEmpty();
         assertThat(dir.toFile().list()).containsExactlyInAnyOrder("logs", "jarnetes.control");
     }
+
+    @Test
+    void theNextStartLearnsTheFlags() {
+        UpConsole.Choice choice = new UpConsole.Choice(UpConsole.Mode.READ_ONLY, 1, true);
+        assertThat(new UpConsole(choice, false, Map.of(), _ -> List.of()).flags())
+                .containsExactly("--console=read-only", "--console-port=1");
+    }
 }

@@ -3,6 +3,7 @@ package io.jarnetes.challenges;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.challenges.files.ChallengePolicy;
 import io.jarnetes.challenges.format.Folder;
 import io.jarnetes.challenges.format.Script;
 import io.jarnetes.challenges.format.Text;
@@ -137,5 +138,11 @@ class ChallengeTest {
         assertThat(copy.sameFiles(folder())).isTrue();
         example.replace("sign.yaml", "80", "81");
         assertThat(copy.sameFiles(folder())).isFalse();
+    }
+
+    @Test
+    void aChallengeIsNotMended() {
+        assertThat(new ChallengePolicy(Path.of("lab")).refusesMend().orElseThrow())
+                .contains("off in a challenge", "challenge hint");
     }
 }

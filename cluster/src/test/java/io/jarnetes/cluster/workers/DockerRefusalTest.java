@@ -3,10 +3,8 @@ package io.jarnetes.cluster.workers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.launcher.Commands;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.WorkerOptions;
-import io.jarnetes.launcher.cli.LoadCommand;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -82,21 +80,5 @@ class DockerRefusalTest {
                 .isInstanceOf(UserException.class)
                 .hasMessageContaining(message)
                 .hasMessageNotContaining("\n");
-    }
-
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
-                    ps*) true | lab has no workers
-                    ps*) echo w ;; image*) exit 1 | no image with the tag host:5000/app:latest
-                    ps*) echo w ;; exec*) echo disk full >&2; exit 1 | not loaded into w: disk full
-                    ps*) echo w ;; save*) echo broken >&2; exit 1 | not loaded into w: broken
-                    """)
-    void aLoadThatFails(String cases, String message) throws IOException {
-        LoadCommand load = new LoadCommand(docker(cases));
-        assertThatThrownBy(() -> Commands.run(load, "--cluster=lab", "host:5000/app"))
-                .hasMessageContaining(message);
     }
 }

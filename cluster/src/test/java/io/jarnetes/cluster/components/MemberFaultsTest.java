@@ -4,15 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.base.probe.MemberAction;
-import io.jarnetes.challenges.files.ChallengeFiles;
-import io.jarnetes.challenges.files.ChallengePolicy;
 import io.jarnetes.cluster.directory.Fault;
 import io.jarnetes.cluster.directory.FaultFile;
 import io.jarnetes.cluster.directory.Policy;
 import io.jarnetes.cluster.directory.Remembered;
+import io.jarnetes.cluster.directory.SecretivePolicy;
 import io.jarnetes.cluster.text.CommandName;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +37,7 @@ class MemberFaultsTest {
         members.register("etcd-1");
         Controls controls =
                 new Controls(
-                        ChallengePolicy.orUsual(dir),
+                        new SecretivePolicy(),
                         members,
                         components,
                         new Switches(components, lines, Policy.USUAL, _ -> {}),
@@ -49,13 +46,11 @@ class MemberFaultsTest {
     }
 
     @Test
-    void aChallengeIsNotMended(@TempDir Path dir) throws IOException {
-        Files.createDirectories(ChallengeFiles.folder(dir));
-        Files.createFile(ChallengeFiles.definition(dir));
+    void aPolicyCanRefuseToMend(@TempDir Path dir) {
         MemberFaults faults = faults(dir);
         faults.act(MemberAction.CUT, "etcd-1");
         assertThatThrownBy(() -> faults.act(MemberAction.MEND, ""))
-                .hasMessageContainingAll("off in a challenge", "challenge hint");
+                .hasMessage(SecretivePolicy.HINT);
         assertThat(FaultFile.faults(dir)).containsEntry("etcd-1", Set.of(Fault.CUT_OFF));
         faults.act(MemberAction.CONNECT, "etcd-1");
         assertThat(FaultFile.faults(dir)).isEmpty();

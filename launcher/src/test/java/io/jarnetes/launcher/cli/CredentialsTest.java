@@ -1,4 +1,4 @@
-package io.jarnetes.cluster.up;
+package io.jarnetes.launcher.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -6,10 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.Remembered;
+import io.jarnetes.cluster.up.Prepared;
 import io.jarnetes.launcher.Commands;
 import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.cli.PkiCommand;
-import io.jarnetes.launcher.cli.UpCommand;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.pki.Names;
 import io.jarnetes.pki.PkiDirectory;

@@ -1,4 +1,4 @@
-package io.jarnetes.cluster.up;
+package io.jarnetes.launcher.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,7 @@ import io.jarnetes.base.Failure.Kind;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.cluster.directory.Policy;
+import io.jarnetes.cluster.up.Detached;
 import io.jarnetes.os.Folders;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -6,7 +6,6 @@ import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.launcher.ComponentOptions;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.WorkerOptions;
-import io.jarnetes.launcher.cli.UpConsole;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,17 +39,14 @@ class StartFlagsTest {
         assertThat(after(UpOptions.ephemeral(Path.of("data")), USUAL))
                 .contains("--ephemeral-ports", "--apiserver-port=6443");
         assertThat(after(USUAL, USUAL.withCheckedPods())).contains("--check-pods=true");
-        assertThat(
-                        StartFlags.of(
-                                USUAL,
-                                List.of(
-                                        new UpConsole(
-                                                new UpConsole.Choice(
-                                                        UpConsole.Mode.READ_ONLY, 1, true),
-                                                false,
-                                                Map.of(),
-                                                _ -> List.of()))))
-                .contains("--console=read-only", "--console-port=1");
+        Extension tool =
+                new Extension() {
+                    @Override
+                    public List<String> flags() {
+                        return List.of("--console=off");
+                    }
+                };
+        assertThat(StartFlags.of(USUAL, List.of(tool))).contains("--console=off");
     }
 
     @Test

@@ -4,8 +4,6 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.cluster.directory.RepairFile;
-import io.jarnetes.launcher.Commands;
-import io.jarnetes.launcher.cli.SnapshotCommand;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,11 +25,11 @@ class RepairDeadlineTest {
     }
 
     @Test
-    void aCommandOnTheDirectoryGivesTenMinutes(@TempDir Path dir) throws Exception {
+    void aCommandOnTheDirectoryGivesTenMinutes(@TempDir Path dir) {
         RepairFile file = new RepairFile(dir);
         assertThat(file.write(false)).isTrue();
         RepairDeadline deadline = new RepairDeadline(file.touched());
-        Commands.run(new SnapshotCommand(), "list", "--data-dir=" + dir);
+        file.touch();
         assertThat(deadline.isOver(ofSeconds(60), file.touched(), () -> false)).isFalse();
         assertThat(deadline.isOver(ofSeconds(599), file.touched(), () -> false)).isFalse();
         assertThat(deadline.isOver(ofSeconds(1), file.touched(), () -> false)).isTrue();

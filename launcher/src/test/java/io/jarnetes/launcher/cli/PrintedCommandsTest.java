@@ -1,13 +1,14 @@
-package io.jarnetes.cluster.up;
+package io.jarnetes.launcher.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.cluster.directory.DataDirectory;
+import io.jarnetes.cluster.up.Prepared;
+import io.jarnetes.cluster.up.RunningCluster;
 import io.jarnetes.launcher.ComponentOptions;
 import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.cli.UpCommand;
 import io.jarnetes.tests.support.TestPorts;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
