@@ -251,7 +251,7 @@ public final class DataDirectory implements AutoCloseable {
         try {
             remembered.write(options, ports, host);
         } catch (IOException e) {
-            throw UserException.because("the data directory can't be written", e);
+            throw unwritable(e);
         }
     }
 
@@ -266,7 +266,7 @@ public final class DataDirectory implements AutoCloseable {
             lock.ready();
             Files.deleteIfExists(unreadyEnvFile(dir));
         } catch (IOException e) {
-            throw UserException.because("the data directory can't be written", e);
+            throw unwritable(e);
         }
     }
 
@@ -296,6 +296,10 @@ public final class DataDirectory implements AutoCloseable {
         } catch (IOException e) {
             throw UserException.because(envFile(dir) + " can't be removed", e);
         }
+    }
+
+    public static UserException unwritable(IOException e) {
+        return UserException.because("the data directory can't be written", e);
     }
 
     public static Path consoleAddress(Path dir) {

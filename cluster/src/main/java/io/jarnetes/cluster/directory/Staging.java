@@ -53,7 +53,7 @@ public final class Staging implements AutoCloseable {
             channel.close();
             return Optional.empty();
         } catch (IOException e) {
-            throw unwritable(e);
+            throw DataDirectory.unwritable(e);
         }
     }
 
@@ -71,12 +71,8 @@ public final class Staging implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            throw unwritable(e);
+            throw DataDirectory.unwritable(e);
         }
-    }
-
-    public static UserException unwritable(IOException e) {
-        return UserException.because("the data directory can't be written", e);
     }
 
     @Override
@@ -84,7 +80,7 @@ public final class Staging implements AutoCloseable {
         try (lock) {
             deleteFolders();
         } catch (IOException e) {
-            throw unwritable(e);
+            throw DataDirectory.unwritable(e);
         }
     }
 }

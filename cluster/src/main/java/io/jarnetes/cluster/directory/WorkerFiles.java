@@ -1,6 +1,5 @@
 package io.jarnetes.cluster.directory;
 
-import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.pki.JoinFiles;
 import io.jarnetes.pki.PkiDirectory;
 import java.io.IOException;
@@ -42,7 +41,7 @@ public record WorkerFiles(Path dataDir) {
                 PrivateFile.write(authenticationConfig(), AUTHENTICATION);
             }
         } catch (IOException e) {
-            throw UserException.because("the data directory can't be written", e);
+            throw DataDirectory.unwritable(e);
         }
         new JoinFiles(join()).write(pki, server, new SecureRandom());
     }

@@ -1,6 +1,6 @@
 package io.jarnetes.cluster.manifests;
 
-import io.jarnetes.cluster.text.SecretFlags;
+import io.jarnetes.cluster.text.UserFlag;
 import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -186,8 +186,8 @@ public record ManifestReview(Manifests manifests) {
     }
 
     static String change(Manifest old, Manifest now, String flag) {
-        String before = SecretFlags.masked(String.join(" ", old.flag(flag)));
-        String after = SecretFlags.masked(String.join(" ", now.flag(flag)));
+        String before = UserFlag.masked(String.join(" ", old.flag(flag)));
+        String after = UserFlag.masked(String.join(" ", now.flag(flag)));
         return after.isEmpty()
                 ? "removed " + before
                 : before.isEmpty() ? "added " + after : after + " instead of " + before;

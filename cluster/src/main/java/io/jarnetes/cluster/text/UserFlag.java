@@ -47,4 +47,9 @@ public record UserFlag(String name, boolean adds, String value) {
         }
         return names.isEmpty() || names.contains("*");
     }
+
+    /** Without a secret value, because the output of {@code up} may be a log. */
+    public static String masked(String flag) {
+        return flag.replaceFirst("((password|token|secret)\\+?=).+", "$1...");
+    }
 }

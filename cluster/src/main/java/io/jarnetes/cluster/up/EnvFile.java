@@ -1,5 +1,6 @@
 package io.jarnetes.cluster.up;
 
+import io.jarnetes.cluster.components.EtcdAccess;
 import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.etcd.ctl.etcdctl.session.UpVariables;
 import io.jarnetes.os.UserShell;
@@ -43,7 +44,7 @@ public final class EnvFile {
         line(text, "ETCDCTL_API", Shell.quoted("3"));
         line(text, "ETCDCTL_ENDPOINTS", Shell.quoted(String.join(",", cluster.etcdEndpoints())));
         if (!cluster.insecureEtcd()) {
-            String client = "etcd/healthcheck-client";
+            String client = EtcdAccess.CLIENT;
             line(text, "ETCDCTL_CACERT", word.apply(cluster.pki().certificate("etcd/ca")));
             line(text, "ETCDCTL_CERT", word.apply(cluster.pki().certificate(client)));
             line(text, "ETCDCTL_KEY", word.apply(cluster.pki().key(client)));

@@ -1,8 +1,8 @@
 package io.jarnetes.cluster.up;
 
 import io.jarnetes.cluster.directory.Remembered;
-import io.jarnetes.cluster.text.SecretFlags;
 import io.jarnetes.cluster.text.ShellSyntax;
+import io.jarnetes.cluster.text.UserFlag;
 import io.jarnetes.launcher.ComponentOptions;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.WorkerOptions;
@@ -100,7 +100,7 @@ final class StartFlags {
         if (only.isEmpty()) {
             return "";
         }
-        only.replaceAll(SecretFlags::masked);
+        only.replaceAll(UserFlag::masked);
         return ShellSyntax.current().line(only);
     }
 }

@@ -1,9 +1,19 @@
 package io.jarnetes.launcher.cli;
 
 import io.jarnetes.base.flags.Flag;
+import io.jarnetes.base.probe.Problem;
+import io.jarnetes.challenges.files.ChallengePolicy;
+import io.jarnetes.challenges.running.Symptoms;
+import io.jarnetes.cluster.directory.Prompt;
+import io.jarnetes.cluster.directory.RepairFile;
+import io.jarnetes.cluster.text.CommandName;
 import io.jarnetes.launcher.cli.UpConsole.Choice;
 import io.jarnetes.launcher.cli.UpConsole.Mode;
 import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.status.Diagnosis;
+import io.jarnetes.status.live.LiveFacts;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +58,18 @@ public final class ConsoleFlags {
                 new Choice(chosen, ephemeral && !port.changed() ? 0 : port.get(), port.changed());
         return temporary && chosen == Mode.OFF
                 ? null
-                : new UpConsole(choice, inLab, env, dir -> ConsoleFindings.of(dir, inLab, env));
+                : new UpConsole(choice, inLab, env, dir -> findings(dir, inLab, env));
+    }
+
+    /** The findings, with commands for the shell that the console's reader has. */
+    private static List<Problem> findings(Path dir, boolean inLab, Map<String, String> env) {
+        // An open console counts as a repair in progress.
+        new RepairFile(dir).touch();
+        Prompt prompt = inLab ? Prompt.ofToolsShell() : Prompt.of(dir, CommandName.of(env));
+        Diagnosis diagnosis = LiveFacts.diagnose(dir, ChallengePolicy.orUsual(dir), prompt, false);
+        return Symptoms.orFindings(dir, diagnosis).stream()
+                .map(each ->
+                        new Problem(each.cause(), each.effects(), prompt.lines(each.commands())))
+                .toList();
     }
 }

@@ -2,6 +2,7 @@ package io.jarnetes.testhost.reset;
 
 import io.jarnetes.base.Program;
 import io.jarnetes.cluster.components.Activities;
+import io.jarnetes.cluster.components.EtcdAccess;
 import io.jarnetes.cluster.timeout.ProgressTimeout;
 import io.jarnetes.etcd.client.ClientTls;
 import io.jarnetes.etcd.client.EtcdClient;
@@ -69,8 +70,8 @@ public final class Snapshots implements AutoCloseable {
                                         ? null
                                         : ClientTls.fromPem(
                                                 pki.certificate("etcd/ca"),
-                                                pki.certificate("etcd/healthcheck-client"),
-                                                pki.key("etcd/healthcheck-client"))),
+                                                pki.certificate(EtcdAccess.CLIENT),
+                                                pki.key(EtcdAccess.CLIENT))),
                         loops);
         long revision = read(ACCOUNTS).header().revision();
         watch =

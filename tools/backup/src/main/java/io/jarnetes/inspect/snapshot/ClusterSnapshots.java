@@ -5,6 +5,7 @@ import io.jarnetes.base.output.Sentence;
 import io.jarnetes.cluster.components.CommandLines;
 import io.jarnetes.cluster.components.ControlClient;
 import io.jarnetes.cluster.components.ControlPort;
+import io.jarnetes.cluster.components.EtcdAccess;
 import io.jarnetes.cluster.components.Subprogram;
 import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.DirectoryLock;
@@ -138,8 +139,8 @@ public final class ClusterSnapshots {
         args.add("--endpoints=" + String.join(",", lines.etcdEndpoints()));
         if (!options.insecureEtcd()) {
             args.add("--cacert=" + lines.pki().resolve("etcd/ca.crt"));
-            args.add("--cert=" + lines.pki().resolve("etcd/healthcheck-client.crt"));
-            args.add("--key=" + lines.pki().resolve("etcd/healthcheck-client.key"));
+            args.add("--cert=" + lines.pki().resolve(EtcdAccess.CLIENT + ".crt"));
+            args.add("--key=" + lines.pki().resolve(EtcdAccess.CLIENT + ".key"));
         }
         try (Steps steps = new Steps(invocation)) {
             steps.begin("Fetching etcd's snapshot");

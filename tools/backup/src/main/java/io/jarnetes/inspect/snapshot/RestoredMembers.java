@@ -3,6 +3,7 @@ package io.jarnetes.inspect.snapshot;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.cluster.components.CommandLines;
 import io.jarnetes.cluster.components.Subprogram;
+import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.MemberData;
 import io.jarnetes.cluster.directory.MemberFile;
 import io.jarnetes.cluster.directory.Staging;
@@ -78,7 +79,7 @@ record RestoredMembers(Path dir, String name) {
             Platform.current().syncDirectory(fresh);
             Platform.current().syncDirectory(dir.resolve(name));
         } catch (IOException e) {
-            throw Staging.unwritable(e);
+            throw DataDirectory.unwritable(e);
         }
         return revision;
     }

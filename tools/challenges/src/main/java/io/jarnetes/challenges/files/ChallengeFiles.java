@@ -83,7 +83,7 @@ public final class ChallengeFiles {
             Files.write(built(dataDir), new byte[0]);
             Platform.current().syncDirectory(folder(dataDir));
         } catch (IOException e) {
-            throw UserException.because("the data directory can't be written", e);
+            throw DataDirectory.unwritable(e);
         }
     }
 
