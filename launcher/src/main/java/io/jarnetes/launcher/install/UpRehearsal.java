@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.install;
 
+import io.jarnetes.base.Invocation;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.DirectoryLock;
@@ -10,6 +11,7 @@ import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Lease;
 import io.jarnetes.launcher.Launcher;
+import io.jarnetes.launcher.cli.StatusCommand;
 import io.jarnetes.net.client.UrlClient;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.pki.PkiDirectory;
@@ -23,6 +25,8 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
@@ -82,6 +86,7 @@ final class UpRehearsal {
                         KubeConfig.load(pki.kubeconfig("admin")).server(),
                         dir.resolve("pki/ca.crt"));
                 PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
+                status(dir, nowhere);
                 String certificates = dir.resolve("pki/etcd").toString();
                 EtcdctlRehearsal.play(endpoint.group(), certificates, nowhere, nowhere);
                 Path snapshot = dir.resolve("rehearsal.db");
@@ -89,11 +94,18 @@ final class UpRehearsal {
                 OpenRehearsal.play(snapshot, dir);
             }
             Signal.raise(new Signal("TERM"));
-        } catch (IOException | RuntimeException e) {
+        } catch (Exception e) {
             System.err.println("rehearsal: " + Sentence.of(e));
             // Nobody should wait for a rehearsal that has failed, or for its cache.
             Runtime.getRuntime().halt(1);
         }
+    }
+
+    /** Its verdict doesn't matter. It releases this process's file locks, which nobody needs. */
+    private static void status(Path dir, PrintStream out) throws Exception {
+        List<String> words = List.of("--data-dir=" + dir);
+        new StatusCommand()
+                .run(new Invocation(words, Map.of(), out, out, new CompletableFuture<>()));
     }
 
     /** For clients that aren't ours, such as kubectl, the API server uses another TLS engine. */
