@@ -11,6 +11,7 @@ import io.jarnetes.etcd.ctl.client.ClientException;
 import io.jarnetes.etcd.ctl.client.Security;
 import io.jarnetes.etcd.ctl.etcdctl.MemberReader;
 import io.jarnetes.etcd.ctl.etcdctl.MemberReader.Status;
+import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.text.pem.TlsException;
 import java.nio.file.Files;
@@ -41,12 +42,12 @@ public record ObservedMember(Observer observer, CommandLines.Member member) {
      * @throws TlsException if the certificates can't be used
      */
     public MemberReader reader() {
-        return once("reader", () -> reader(EtcdAccess.CLIENT));
+        return connection("reader", () -> reader(EtcdAccess.CLIENT));
     }
 
     /** The connection with the API server's certificate, which may read all objects. */
     public MemberReader asApiServer() {
-        return once(
+        return connection(
                 "as API server",
                 () -> {
                     Optional<Path> certificate = observer.file("kube-apiserver", "etcd-certfile");
@@ -56,6 +57,16 @@ public record ObservedMember(Observer observer, CommandLines.Member member) {
                             ? reader(certificate.get(), key.get())
                             : reader("apiserver-etcd-client");
                 });
+    }
+
+    /** Keeps no failure, because the certificates may be repaired before the next call. */
+    private MemberReader connection(String user, Supplier<MemberReader> open) {
+        try {
+            return once(user, open);
+        } catch (TlsException e) {
+            observer.forget(key(user));
+            throw e;
+        }
     }
 
     private MemberReader reader(String client) {
@@ -264,10 +275,16 @@ public record ObservedMember(Observer observer, CommandLines.Member member) {
         PkiDirectory pki = observer.options().insecureEtcd() ? null : observer.pki();
         try (ApiProbe http = ApiProbe.member(member.clientUrl(), pki, observer.limit())) {
             return http.ask(path);
+        } catch (UserException | TlsException | IllegalStateException badCertificates) {
+            return Answer.none("");
         }
     }
 
     private <T> T once(String question, Supplier<T> work) {
-        return observer.once(name() + ": " + question, work);
+        return observer.once(key(question), work);
+    }
+
+    private String key(String question) {
+        return name() + ": " + question;
     }
 }

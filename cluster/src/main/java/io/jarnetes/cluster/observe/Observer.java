@@ -123,6 +123,10 @@ public final class Observer implements AutoCloseable {
         return (CompletableFuture<T>) answers.computeIfAbsent(key, _ -> aside(work));
     }
 
+    void forget(String key) {
+        var _ = answers.remove(key);
+    }
+
     /** Asks the API server for these paths side by side, without waiting. */
     public void prefetch(List<String> paths) {
         for (String path : paths) {

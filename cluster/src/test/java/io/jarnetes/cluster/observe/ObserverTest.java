@@ -2,6 +2,7 @@ package io.jarnetes.cluster.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.cluster.components.EtcdAccess;
 import io.jarnetes.cluster.up.ClusterSetup;
 import io.jarnetes.cluster.up.RunningCluster;
 import io.jarnetes.cluster.up.StartPlan;
@@ -11,6 +12,7 @@ import io.jarnetes.launcher.ComponentOptions;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -57,6 +59,20 @@ class ObserverTest {
             assertThat(member.status()).isEmpty();
             assertThat(member.leads()).isTrue();
             assertThat(member.version()).startsWith("3.");
+        }
+    }
+
+    @Test
+    void aRepairedKeyIsUsedInTheSameRound(@TempDir Path dir) throws Exception {
+        try (RunningCluster cluster = start(UpOptions.ephemeral(dir));
+                Observer observer = Observer.of(dir, Duration.ofMinutes(5))) {
+            ObservedMember member = observer.members().getFirst();
+            Path key = cluster.pki().key(EtcdAccess.CLIENT);
+            Path moved = Files.move(key, dir.resolve("moved.key"));
+            assertThat(member.health()).isEqualTo(Health.UNKNOWN);
+            assertThat(member.databaseBytes()).isZero();
+            Files.move(moved, key);
+            assertThat(member.statusNow()).isPresent();
         }
     }
 

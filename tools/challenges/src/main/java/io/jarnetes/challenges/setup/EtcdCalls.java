@@ -51,6 +51,8 @@ final class EtcdCalls implements AutoCloseable {
     }
 
     private static boolean leads(ObservedMember member) {
+        // This names a damaged certificate, which would otherwise look like a silent member.
+        var _ = member.reader();
         return member.statusNow().filter(status -> status.leader() == status.id()).isPresent();
     }
 
