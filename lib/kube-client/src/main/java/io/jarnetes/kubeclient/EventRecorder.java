@@ -157,7 +157,10 @@ public final class EventRecorder implements AutoCloseable {
             while (true) {
                 Occurrence next = queue.take();
                 while (mayWait(next, queue)) {
-                    Thread.sleep(WriteLoad.GAP);
+                    if (!unwritten.defer(WriteLoad.GAP)) {
+                        // Somebody waits for the program to come to rest, as a start does.
+                        break;
+                    }
                 }
                 one(next);
                 unwritten.end();

@@ -13,6 +13,7 @@ public final class Tasks implements Activity {
     private final String name;
     private final Supervisor supervisor;
     private final Set<CountDownLatch> backoffs = new HashSet<>();
+    private volatile CountDownLatch hurry = new CountDownLatch(1);
     private int unfinished;
     private long steps;
 
@@ -80,8 +81,15 @@ public final class Tasks implements Activity {
         }
     }
 
+    /** Sleeps, but stays busy. Returns false if {@link #retryNow} has ended the pause. */
+    boolean defer(Duration pause) throws InterruptedException {
+        return !hurry.await(pause.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
     @Override
     public synchronized void retryNow() {
+        hurry.countDown();
+        hurry = new CountDownLatch(1);
         backoffs.forEach(CountDownLatch::countDown);
         backoffs.clear();
     }

@@ -2,6 +2,7 @@ package io.jarnetes.kubeclient;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.base.Activity;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubeclient.http.WriteLoad;
 import io.jarnetes.kubemodel.Json;
@@ -65,6 +66,17 @@ class WaitingEventsTest {
         record("second", "Warning");
         cluster.settle();
         assertThat(stored()).hasSize(2);
+    }
+
+    @Test
+    void whoeverWaitsForRestEndsTheWait() {
+        record("web", "Normal");
+        Eventually.until(
+                "the Event",
+                () -> {
+                    cluster.supervisor().activities().forEach(Activity::retryNow);
+                    return stored().size() == 1;
+                });
     }
 
     @Test
