@@ -130,9 +130,6 @@ public final class RunningCluster implements AutoCloseable {
      * Starts the components, and stops them again if that fails. See {@link ClusterSetup#start}.
      */
     void start() {
-        if (directory.isFresh() && !options.temporary() && policy().expectsHealth()) {
-            administratorKey.prepare();
-        }
         try {
             run(plan.notReady(), plan.from() != null || !directory.isFresh());
         } catch (RuntimeException | Error e) {
@@ -147,6 +144,10 @@ public final class RunningCluster implements AutoCloseable {
 
     /** Creates missing credentials, and checks the members' data in parallel to save time. */
     void completeFiles() {
+        // Until the components start, a processor is free for the key.
+        if (directory.isFresh() && !options.temporary() && policy().expectsHealth()) {
+            administratorKey.prepare();
+        }
         CompletableFuture<Void> checked =
                 CompletableFuture.runAsync(
                         () -> starts.load(directory.isFresh()),
