@@ -1,8 +1,11 @@
 package io.jarnetes.cluster.network;
 
-import io.jarnetes.kubemodel.Json;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.jarnetes.kubemodel.JsonText;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -20,8 +23,14 @@ public record Answer(int code, String text, ObjectNode json) {
 
     static Answer success(String body) {
         try {
-            return new Answer(200, body, body.startsWith("{") ? Json.parse(body) : Trees.object());
-        } catch (IllegalArgumentException e) {
+            // Unlike Json, this needs no mapper, whose set-up would be a tenth of `status`.
+            return new Answer(
+                    200,
+                    body,
+                    body.startsWith("{")
+                            ? (ObjectNode) JsonText.read(body.getBytes(UTF_8))
+                            : Trees.object());
+        } catch (JacksonException e) {
             return new Answer(200, body, Trees.object());
         }
     }

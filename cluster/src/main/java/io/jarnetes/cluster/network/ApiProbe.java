@@ -2,7 +2,7 @@ package io.jarnetes.cluster.network;
 
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
-import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.GoJson;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.net.kubeconfig.KubeConfig;
@@ -145,9 +145,10 @@ public final class ApiProbe implements AutoCloseable {
 
     private static Answer send(ApiClient client, String method, String path, ObjectNode body) {
         try {
-            KubeObject answer =
-                    method.equals("PUT") ? client.update(path, body) : client.create(path, body);
-            return new Answer(200, "", answer.tree());
+            return new Answer(
+                    200,
+                    "",
+                    Answer.success(client.text(method, path, GoJson.compact(body))).json());
         } catch (ApiException e) {
             return failure(e);
         }

@@ -77,10 +77,12 @@ public final class Observer implements AutoCloseable {
                 last.lastStart(), CommandLines.ofLastStart(dir, last), last.identity(), limit);
     }
 
-    /** Runs blocking work on a virtual thread. Closing the observer cancels the result. */
+    /** Runs blocking work on its own thread. Closing the observer cancels the result. */
     public <T> CompletableFuture<T> aside(Supplier<T> work) {
+        // Virtual threads keep their carriers while a class is being initialised. In a new
+        // process, etcd would then be asked only after the API client's TLS has loaded.
         CompletableFuture<T> result =
-                CompletableFuture.supplyAsync(work, Thread::startVirtualThread);
+                CompletableFuture.supplyAsync(work, Thread.ofPlatform().daemon()::start);
         pending.add(result);
         var _ = result.whenComplete((_, _) -> pending.remove(result));
         if (closed.isDone()) {

@@ -5,7 +5,7 @@
  * <p>Invariants: no question changes the cluster. A server that doesn't answer gives a value that
  * says so, and not an error.
  *
- * <p>Threads: questions are asked side by side on virtual threads, and each has a time limit.
+ * <p>Threads: questions are asked side by side on platform threads, and each has a time limit.
  */
 @NullMarked
 package io.jarnetes.cluster.observe;

@@ -298,6 +298,12 @@ public final class ApiClient implements AutoCloseable {
         return new String(exchange("GET", path, "*/*", JSON_TYPE, null), StandardCharsets.UTF_8);
     }
 
+    /** Sends JSON, and returns the response without parsing it. */
+    public String text(String method, String path, byte[] json) {
+        return new String(
+                exchange(method, path, JSON_TYPE, JSON_TYPE, json), StandardCharsets.UTF_8);
+    }
+
     /**
      * Opens a stream that the server doesn't end by itself, such as a watch. Closing the stream
      * ends it.

@@ -9,7 +9,10 @@ import tools.jackson.databind.node.StringNode;
 /** Makes trees of JSON text and of Java's values, and text of trees. */
 public final class Json {
 
-    private static final JsonMapper MAPPER = JsonMapper.builder(GoJson.FACTORY).build();
+    /** Setting up a mapper takes long, and a short command may need none. */
+    private static final class Lazy {
+        static final JsonMapper MAPPER = JsonMapper.builder(GoJson.FACTORY).build();
+    }
 
     private Json() {}
 
@@ -20,7 +23,7 @@ public final class Json {
      */
     public static ObjectNode parse(byte[] text) {
         try {
-            return object(MAPPER.readTree(text), text.length);
+            return object(Lazy.MAPPER.readTree(text), text.length);
         } catch (JacksonException e) {
             throw new IllegalArgumentException("not JSON: " + e.getOriginalMessage(), e);
         }
@@ -33,7 +36,7 @@ public final class Json {
      */
     public static ObjectNode parse(String text) {
         try {
-            return object(MAPPER.readTree(text), text.length());
+            return object(Lazy.MAPPER.readTree(text), text.length());
         } catch (JacksonException e) {
             throw new IllegalArgumentException("not JSON: " + e.getOriginalMessage(), e);
         }
@@ -48,7 +51,7 @@ public final class Json {
 
     /** Escapes as Go does, because upstream's API server keeps embedded JSON as it was sent. */
     public static byte[] bytes(JsonNode tree) {
-        return MAPPER.writeValueAsBytes(tree);
+        return Lazy.MAPPER.writeValueAsBytes(tree);
     }
 
     /** The tree of a value: maps, collections, strings, numbers, booleans and trees. */
@@ -56,7 +59,7 @@ public final class Json {
         if (value instanceof String text) {
             return StringNode.valueOf(text);
         }
-        return value instanceof JsonNode node ? node : MAPPER.valueToTree(value);
+        return value instanceof JsonNode node ? node : Lazy.MAPPER.valueToTree(value);
     }
 
     /** An object of these pairs; values as {@link #tree} takes them. */

@@ -4,7 +4,9 @@ import io.jarnetes.cluster.directory.MemberData;
 import io.jarnetes.cluster.directory.Policy;
 import io.jarnetes.cluster.directory.Prompt;
 import io.jarnetes.cluster.observe.Observer;
+import io.jarnetes.kubemodel.GoJson;
 import io.jarnetes.kubemodel.Json;
+import io.jarnetes.kubemodel.JsonText;
 import io.jarnetes.status.Diagnosis;
 import io.jarnetes.status.Facts;
 import java.nio.file.Path;
@@ -46,9 +48,9 @@ public final class LiveFacts {
                 new LiveApi(observer, policy));
     }
 
-    /** Preloads the classes for JSON and file locks, which takes as long as all TLS handshakes. */
+    /** Preloads the classes for JSON and file locks, during the TLS handshakes. */
     private static void warmUp(Path dir) {
-        var _ = Json.bytes(Json.parse("{}"));
+        var _ = JsonText.read(GoJson.compact(Json.of()));
         // Taking this lock is safe: a member that starts meanwhile waits for it.
         var _ = MemberData.isInUse(dir.resolve("etcd-1"));
     }

@@ -1,10 +1,13 @@
 package io.jarnetes.status.live;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.jarnetes.cluster.network.Answer;
 import io.jarnetes.cluster.observe.HealthCheck;
 import io.jarnetes.cluster.observe.LeaderLease;
 import io.jarnetes.cluster.observe.Observer;
 import io.jarnetes.kubemodel.Json;
+import io.jarnetes.kubemodel.JsonText;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.launcher.ComponentOptions;
 import io.jarnetes.status.ApiFacts;
@@ -79,7 +82,8 @@ record Trials(Observer observer) {
         Duration limit = hooks ? webhookLimit() : observer.limit();
         ObjectNode labels = Json.of("app", NAME);
         ObjectNode metadata = Json.of("name", NAME, "labels", labels);
-        ObjectNode pod = Json.of("metadata", metadata, "spec", Json.parse(podSpec));
+        ObjectNode pod =
+                Json.of("metadata", metadata, "spec", JsonText.read(podSpec.getBytes(UTF_8)));
         ObjectNode set =
                 Json.of(
                         "metadata",
