@@ -1,6 +1,5 @@
 package io.jarnetes.status.live;
 
-import io.jarnetes.apiserver.server.http.memory.Holder;
 import io.jarnetes.apiserver.server.routes.HealthPaths;
 import io.jarnetes.cluster.directory.Policy;
 import io.jarnetes.cluster.network.Answer;
