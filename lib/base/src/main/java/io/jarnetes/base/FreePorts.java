@@ -1,5 +1,6 @@
 package io.jarnetes.base;
 
+import io.jarnetes.os.SystemError;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.DatagramSocket;
@@ -8,10 +9,9 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.SocketException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Finds free ports on loopback. They lie below the range from which systems take ports for outgoing
@@ -27,11 +27,11 @@ import org.jspecify.annotations.Nullable;
 public final class FreePorts {
     private static final int FIRST = 10_240;
     private static final int END = 30_000;
+    private static final int MAX_TRIES = 1_000;
     private static final int MILLIS_PER_PORT = 10;
-    private static final int TICKS_TO_KEEP_A_CLAIM = 100;
 
-    /** Each claim, with the tick of the clock at which the search begins at its port. */
-    private static final Map<DatagramSocket, Long> CLAIMS = new HashMap<>();
+    /** By then, the search of other processes begins far beyond the port. */
+    private static final int CLAIM_SECONDS = 10;
 
     private FreePorts() {}
 
@@ -63,46 +63,39 @@ public final class FreePorts {
         return hold(System.currentTimeMillis());
     }
 
-    static synchronized ServerSocket hold(long nowMillis) throws IOException {
+    static ServerSocket hold(long nowMillis) throws IOException {
         long now = nowMillis / MILLIS_PER_PORT;
-        CLAIMS.forEach((claim, tick) -> {
-            if (now - tick > TICKS_TO_KEEP_A_CLAIM) {
-                claim.close();
-            }
-        });
-        CLAIMS.keySet().removeIf(DatagramSocket::isClosed);
+
         IOException last = null;
-        for (long tick = now; tick < now + END - FIRST; tick++) {
+        for (long tick = now; tick < now + MAX_TRIES; tick++) {
             int port = FIRST + Math.floorMod(tick, END - FIRST);
             var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
             ServerSocket socket = new ServerSocket();
-            DatagramSocket claim = null;
+
             try {
-                claim = claim(address);
+                // The claim comes first: even a brief bind could disturb the port's owner.
+                claim(address);
                 socket.bind(address, 1);
-                if (claim != null) {
-                    CLAIMS.put(claim, tick);
-                }
                 return socket;
             } catch (IOException e) {
                 socket.close();
-                if (claim != null) {
-                    claim.close();
-                }
+
                 last = e;
             }
         }
         throw new IOException("no free port between " + FIRST + " and " + END, last);
     }
 
-    /** Returns null in a sandbox without UDP. */
-    private static @Nullable DatagramSocket claim(InetSocketAddress address) throws BindException {
+    private static void claim(InetSocketAddress address) throws SocketException {
         try {
-            return new DatagramSocket(address);
-        } catch (BindException claimed) {
-            throw claimed;
+            DatagramSocket claim = new DatagramSocket(address);
+            CompletableFuture.delayedExecutor(CLAIM_SECONDS, TimeUnit.SECONDS, Runnable::run)
+                    .execute(claim::close);
         } catch (SocketException e) {
-            return null;
+            // A sandbox that forbids UDP goes without claims.
+            if (e instanceof BindException && SystemError.of(e) != SystemError.DENIED) {
+                throw e;
+            }
         }
     }
 }
