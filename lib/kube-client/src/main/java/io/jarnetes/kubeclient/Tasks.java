@@ -31,6 +31,9 @@ public final class Tasks implements Activity {
 
     /** Counts a task until {@link #end} is called for it. */
     public synchronized void begin() {
+        if (unfinished == 0 && hurry.getCount() == 0) {
+            hurry = new CountDownLatch(1);
+        }
         unfinished++;
         steps++;
     }
@@ -81,7 +84,10 @@ public final class Tasks implements Activity {
         }
     }
 
-    /** Sleeps, but stays busy. Returns false if {@link #retryNow} has ended the pause. */
+    /**
+     * Sleeps, but stays busy. Returns false if {@link #retryNow} was called since the tasks were
+     * last all done.
+     */
     boolean defer(Duration pause) throws InterruptedException {
         return !hurry.await(pause.toNanos(), TimeUnit.NANOSECONDS);
     }
@@ -89,7 +95,6 @@ public final class Tasks implements Activity {
     @Override
     public synchronized void retryNow() {
         hurry.countDown();
-        hurry = new CountDownLatch(1);
         backoffs.forEach(CountDownLatch::countDown);
         backoffs.clear();
     }

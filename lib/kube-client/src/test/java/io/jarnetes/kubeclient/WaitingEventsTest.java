@@ -71,12 +71,10 @@ class WaitingEventsTest {
     @Test
     void whoeverWaitsForRestEndsTheWait() {
         record("web", "Normal");
-        Eventually.until(
-                "the Event",
-                () -> {
-                    cluster.supervisor().activities().forEach(Activity::retryNow);
-                    return stored().size() == 1;
-                });
+        record("db", "Normal");
+        record("cache", "Normal");
+        cluster.supervisor().activities().forEach(Activity::retryNow);
+        Eventually.until("the Events", () -> stored().size() == 3);
     }
 
     @Test
