@@ -82,7 +82,8 @@ public final class Observer implements AutoCloseable {
         // Virtual threads keep their carriers while a class is being initialised. In a new
         // process, etcd would then be asked only after the API client's TLS has loaded.
         CompletableFuture<T> result =
-                CompletableFuture.supplyAsync(work, Thread.ofPlatform().daemon()::start);
+                CompletableFuture.supplyAsync(
+                        work, Thread.ofPlatform().name("observer").daemon()::start);
         pending.add(result);
         var _ = result.whenComplete((_, _) -> pending.remove(result));
         if (closed.isDone()) {

@@ -21,7 +21,7 @@ public final class RepairWait implements AutoCloseable {
     /** Short, because the next {@code up} may follow {@code rm -r} at once, and needs the ports. */
     private static final Duration POLL = Duration.ofMillis(50);
 
-    private static final Duration HEALTHY_POLL = Duration.ofSeconds(1);
+    private static final Duration HEALTHY_POLL = Duration.ofMillis(200);
 
     private final Path dir;
     private final Diagnoser diagnoser;
