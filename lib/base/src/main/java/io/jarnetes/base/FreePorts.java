@@ -65,13 +65,11 @@ public final class FreePorts {
 
     static ServerSocket hold(long nowMillis) throws IOException {
         long now = nowMillis / MILLIS_PER_PORT;
-
         IOException last = null;
         for (long tick = now; tick < now + MAX_TRIES; tick++) {
             int port = FIRST + Math.floorMod(tick, END - FIRST);
             var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
             ServerSocket socket = new ServerSocket();
-
             try {
                 // The claim comes first: even a brief bind could disturb the port's owner.
                 claim(address);
@@ -79,7 +77,6 @@ public final class FreePorts {
                 return socket;
             } catch (IOException e) {
                 socket.close();
-
                 last = e;
             }
         }

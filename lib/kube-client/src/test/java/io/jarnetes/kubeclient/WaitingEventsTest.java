@@ -40,6 +40,11 @@ class WaitingEventsTest {
         }
     }
 
+    /** Settling the cluster would end the wait by itself. */
+    private void awaitStored(int count) {
+        Eventually.until("the Events", () -> stored().size() == count);
+    }
+
     private void record(String pod, String type) {
         events.record(Json.of("name", pod), type, "Reason", "", "");
     }
@@ -52,7 +57,7 @@ class WaitingEventsTest {
     void anEventWaitsAtMostHalfAMinuteAndKeepsItsTime() {
         record("web", "Normal");
         clock.advance(Duration.ofSeconds(30));
-        cluster.settle();
+        awaitStored(1);
         assertThat(stored())
                 .singleElement()
                 .satisfies(event ->
@@ -64,8 +69,7 @@ class WaitingEventsTest {
     void aWarningEndsTheWaitOfTheEventsBeforeIt() {
         record("first", "Normal");
         record("second", "Warning");
-        cluster.settle();
-        assertThat(stored()).hasSize(2);
+        awaitStored(2);
     }
 
     @Test
@@ -74,7 +78,7 @@ class WaitingEventsTest {
         record("db", "Normal");
         record("cache", "Normal");
         cluster.supervisor().activities().forEach(Activity::retryNow);
-        Eventually.until("the Events", () -> stored().size() == 3);
+        awaitStored(3);
     }
 
     @Test
@@ -86,8 +90,7 @@ class WaitingEventsTest {
         Eventually.until("the Events beyond half of the queue", () -> stored().size() >= 100);
         assertThat(stored()).hasSize(100);
         client.writes().end(true);
-        cluster.settle();
-        assertThat(stored()).hasSize(count);
+        awaitStored(count);
     }
 
     @Test
