@@ -2,6 +2,7 @@ package io.jarnetes.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.base.Failure;
 import io.jarnetes.cluster.directory.StatusFile;
 import io.jarnetes.cluster.observe.ComponentHealth;
 import io.jarnetes.cluster.observe.Health;
@@ -9,6 +10,7 @@ import io.jarnetes.cluster.observe.HealthCheck;
 import io.jarnetes.launcher.ComponentStatus;
 import io.jarnetes.launcher.ComponentStatus.State;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -33,7 +35,10 @@ class StatusTableTest {
                                         "lost",
                                         now.plusMillis(3500)),
                                 new ComponentStatus("node", State.STOPPED, 0, "", null))
-                        .map(status -> new StatusFile.Entry(status, null))
+                        .map(status ->
+                                new StatusFile.Entry(
+                                        status,
+                                        new Failure(Failure.Kind.OTHER, status.lastReason())))
                         .toList());
         List<ComponentHealth> answers =
                 Stream.of("etcd-1", "etcd-2", "kube-scheduler", HealthCheck.NODES)
@@ -53,5 +58,12 @@ class StatusTableTest {
                         kube-scheduler: 2 restarts; last ended with: lost
                         """);
         assertThat(table.healthy()).isFalse();
+    }
+
+    @Test
+    void anOlderReleaseLeavesOnlyItsText(@TempDir Path dir) throws IOException {
+        Files.writeString(dir.resolve("jarnetes.status"), "etcd-1\tFAILED\t0\t\tcorrupt\n");
+        assertThat(StatusFile.read(dir).getFirst().lastReason())
+                .startsWith("corrupt; an older release runs this cluster");
     }
 }
