@@ -3,6 +3,7 @@ package io.jarnetes.testing;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
@@ -43,6 +45,7 @@ final class ServerProcess implements AutoCloseable {
     private final OutputStream commands;
     private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
     private final Deque<String> last = new ArrayDeque<>();
+    private final AtomicInteger openStreams = new AtomicInteger(2);
 
     /** Commands whose answers haven't been read, because their callers gave up. */
     private final Deque<String> unanswered = new ArrayDeque<>();
@@ -64,7 +67,7 @@ final class ServerProcess implements AutoCloseable {
      */
     static ServerProcess start(List<String> command, Duration limit) {
         List<String> words = File.separatorChar == '\\' ? WindowsWords.quoted(command) : command;
-        ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
+        ProcessBuilder builder = new ProcessBuilder(words);
         Map<String, String> env = builder.environment();
         NOT_INHERITED.forEach(env::remove);
         Process process;
@@ -74,9 +77,13 @@ final class ServerProcess implements AutoCloseable {
             throw new JarnetesException("the control plane can't be started: " + e.getMessage(), e);
         }
         ServerProcess server = new ServerProcess(process);
-        Thread reader = new Thread(server::read, "jarnetes-output");
-        reader.setDaemon(true);
-        reader.start();
+        // The JVM writes its warnings in pieces. In one shared pipe, an answer could land between
+        // them.
+        for (InputStream stream : List.of(process.getInputStream(), process.getErrorStream())) {
+            Thread reader = new Thread(() -> server.read(stream), "jarnetes-output");
+            reader.setDaemon(true);
+            reader.start();
+        }
         try {
             server.ready = server.await(limit, "waiting for ", READY).startsWith(READY);
         } catch (RuntimeException e) {
@@ -98,10 +105,9 @@ final class ServerProcess implements AutoCloseable {
         }
     }
 
-    private void read() {
+    private void read(InputStream stream) {
         try (BufferedReader reader =
-                new BufferedReader(
-                        new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
+                new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {
                 synchronized (last) {
                     if (!line.startsWith(RESULT)) {
@@ -117,7 +123,9 @@ final class ServerProcess implements AutoCloseable {
         } catch (IOException e) {
             // The process was killed, which closes its output.
         }
-        lines.add(END);
+        if (openStreams.decrementAndGet() == 0) {
+            lines.add(END);
+        }
     }
 
     /** Marks the end of the output: no line of it contains a line feed. */

@@ -40,6 +40,18 @@ class ServerProcessTest {
     }
 
     @Test
+    void anAnswerInTheMiddleOfAWarningIsFound() {
+        try (ServerProcess server =
+                shell(
+                        """
+                        printf 'VM warn' >&2; echo ready in 0 s
+                        read -r command; printf ing >&2; echo "| result"; echo "ok $command"
+                        """)) {
+            assertThat(server.command("token a/b", LIMIT)).containsExactly("result");
+        }
+    }
+
+    @Test
     void resultsStayOutOfErrorsAndAnOlderRuntimeIsNamed() {
         try (ServerProcess server =
                 shell(

@@ -60,9 +60,8 @@ class WineTest {
         container
                 .withEnv("LD_LIBRARY_PATH", "/wine/usr/lib/x86_64-linux-gnu")
                 .withEnv("WINEPREFIX", "/windows")
-                // Without a display, these would only try to open windows. The debugger would keep
-                // a crashed program waiting.
-                .withEnv("WINEDLLOVERRIDES", "mscoree,mshtml,explorer.exe,winedbg.exe=")
+                // Without a display, these would only try to open windows.
+                .withEnv("WINEDLLOVERRIDES", "mscoree,mshtml,explorer.exe=")
                 .withEnv("WINEDEBUG", "-all");
     }
 
