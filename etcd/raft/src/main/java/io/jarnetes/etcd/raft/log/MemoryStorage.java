@@ -22,6 +22,9 @@ public final class MemoryStorage implements Storage {
     private long offsetTerm;
     private List<Entry> log = new ArrayList<>();
 
+    /** A running total of the entries' data, at {@link #offset} and after each entry. */
+    private List<Long> totals = new ArrayList<>(List.of(0L));
+
     @Override
     public InitialState initialState() {
         return new InitialState(hardState, snapshot.metadata().confState());
@@ -95,6 +98,7 @@ public final class MemoryStorage implements Storage {
         offset = newer.metadata().index();
         offsetTerm = newer.metadata().term();
         log = new ArrayList<>();
+        totals = new ArrayList<>(List.of(0L));
     }
 
     /**
@@ -138,6 +142,7 @@ public final class MemoryStorage implements Storage {
         }
         long term = term(index);
         log.subList(0, slot(index) + 1).clear();
+        totals.subList(0, slot(index) + 1).clear();
         offset = index;
         offsetTerm = term;
     }
@@ -164,6 +169,19 @@ public final class MemoryStorage implements Storage {
         }
         log.subList(slot(from), log.size()).clear();
         log.addAll(fresh);
+        totals.subList(slot(from) + 1, totals.size()).clear();
+        for (Entry entry : fresh) {
+            totals.add(totals.getLast() + entry.data().length);
+        }
+    }
+
+    /** The size of the data of those entries in {@code (after, last]} that this log has. */
+    public long bytes(long after, long last) {
+        return total(last) - total(after);
+    }
+
+    private long total(long index) {
+        return totals.get(Math.clamp(index - offset, 0, log.size()));
     }
 
     private int slot(long index) {

@@ -34,6 +34,7 @@ public final class RaftDriver {
     private final PeerSender peers;
     private final DriverEvents events;
     private final int proposalTicks;
+    private final LogLimits limits;
     private final ArrayDeque<Held> held = new ArrayDeque<>();
     private final ArrayDeque<Held> earlyChanges = new ArrayDeque<>();
     private long now;
@@ -51,13 +52,15 @@ public final class RaftDriver {
             DurableLog log,
             PeerSender peers,
             DriverEvents events,
-            int proposalTicks) {
+            int proposalTicks,
+            LogLimits limits) {
         this.node = node;
         this.storage = storage;
         this.log = log;
         this.peers = peers;
         this.events = events;
         this.proposalTicks = proposalTicks;
+        this.limits = limits;
     }
 
     public RawNode node() {
@@ -77,11 +80,21 @@ public final class RaftDriver {
      * lose them.
      */
     public void step(Message message) {
+        if (addsToFullBacklog(message)) {
+            return;
+        }
         if (message.type() == MessageType.MSG_PROP && hasConfChange(message)) {
             afterEarlierChange(() -> stepNow(message));
         } else {
             stepNow(message);
         }
+    }
+
+    /** Peers don't wait for this member's apply thread, so they could fill its heap. */
+    private boolean addsToFullBacklog(Message message) {
+        return (message.type() == MessageType.MSG_APP || message.type() == MessageType.MSG_PROP)
+                && storage.bytes(node.applied(), storage.hardState().commit())
+                        > limits.backlogBytes();
     }
 
     private static boolean hasConfChange(Message message) {
@@ -305,23 +318,40 @@ public final class RaftDriver {
     }
 
     private void compact(long index, long catchUpEntries) {
-        long compactTo = Math.min(index - catchUpEntries, snapshotOnItsWay());
+        // Until the core knows that, it may still read these entries.
+        appliedTo(index);
+        long byCount = index - catchUpEntries;
+        long compactTo = Math.max(byCount, leaving(limits.catchUpBytes(), index));
+        for (Status.Peer peer : node.status().progress().values()) {
+            compactTo = Math.min(compactTo, neededAfter(peer, byCount));
+        }
+        compactTo = Math.max(compactTo, leaving(limits.backlogBytes(), index));
         if (compactTo >= storage.firstIndex()) {
             storage.compact(compactTo);
         }
     }
 
+    /** The lowest index after which the entries up to {@code last} have at most this size. */
+    private long leaving(long bytes, long last) {
+        long index = storage.firstIndex() - 1;
+        while (storage.bytes(index, last) > bytes) {
+            index++;
+        }
+        return index;
+    }
+
     /**
-     * The index of the earliest snapshot that is being sent to a follower. The follower will need
-     * the entries after it. If they were dropped, it would need another snapshot next, and under
-     * load this could go on for ever.
+     * The index after which entries are kept for a follower. One that is getting a snapshot will
+     * need the entries after it. If they were dropped, it would need another snapshot next, and
+     * under load this could go on for ever. Nor should a few large entries cost a live follower a
+     * snapshot.
      */
-    private long snapshotOnItsWay() {
-        return node.status().progress().values().stream()
-                .filter(peer -> peer.state() == ProgressState.SNAPSHOT)
-                .mapToLong(Status.Peer::pendingSnapshot)
-                .min()
-                .orElse(Long.MAX_VALUE);
+    private static long neededAfter(Status.Peer peer, long byCount) {
+        if (peer.state() == ProgressState.SNAPSHOT) {
+            return peer.pendingSnapshot();
+        }
+        boolean live = peer.state() == ProgressState.REPLICATE || peer.recentActive();
+        return live ? Math.max(byCount, peer.match()) : Long.MAX_VALUE;
     }
 
     public HardState hardState() {

@@ -20,6 +20,7 @@ import io.jarnetes.etcd.server.boot.StoreOpener;
 import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.driver.AppliedWaits;
 import io.jarnetes.etcd.server.driver.ApplyDriver;
+import io.jarnetes.etcd.server.driver.LogLimits;
 import io.jarnetes.etcd.server.driver.SnapshotSchedule;
 import io.jarnetes.etcd.server.metrics.ServerMetrics;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
@@ -92,6 +93,7 @@ final class ApplySide implements ApplyLoop.Handler, ApplyEvents, RaftSide.Commit
                 new SnapshotSchedule(
                         config.storage().snapshotCount(),
                         MEMORY_COUNT,
+                        LogLimits.ofHeap(),
                         boot.storage().snapshot().metadata().index(),
                         log);
         compactor =

@@ -18,6 +18,7 @@ import io.jarnetes.etcd.server.driver.AppliedWaits;
 import io.jarnetes.etcd.server.driver.ApplyDriver;
 import io.jarnetes.etcd.server.driver.Campaign;
 import io.jarnetes.etcd.server.driver.DriverEvents;
+import io.jarnetes.etcd.server.driver.LogLimits;
 import io.jarnetes.etcd.server.driver.LostLeader;
 import io.jarnetes.etcd.server.driver.RaftDriver;
 import io.jarnetes.etcd.server.driver.RaftRounds;
@@ -117,7 +118,15 @@ final class RaftSide implements DriverEvents, ApplyDriver.Raft {
                         config.storage().maxWals(),
                         config.storage().maxSnapshots(),
                         metrics.walFsync);
-        driver = new RaftDriver(node, boot.storage(), walLog, this::send, this, requestTicks);
+        driver =
+                new RaftDriver(
+                        node,
+                        boot.storage(),
+                        walLog,
+                        this::send,
+                        this,
+                        requestTicks,
+                        LogLimits.ofHeap());
         reads =
                 new ReadIndexer(
                         node,
@@ -139,6 +148,7 @@ final class RaftSide implements DriverEvents, ApplyDriver.Raft {
                 .electionTicks(config.timing().electionTicks())
                 .heartbeatTicks(1)
                 .applied(boot.applied())
+                .maxInflightBytes(LogLimits.ofHeap().inflightBytes())
                 .checkQuorum(true)
                 .preVote(config.timing().preVote())
                 .trace(new RaftTrace(log))

@@ -58,7 +58,9 @@ final class LostLeaderTest {
                                 .preVote(true)
                                 .build());
         Recorder recorder = new Recorder();
-        RaftDriver driver = new RaftDriver(node, storage, recorder, sent::addAll, recorder, 1000);
+        RaftDriver driver =
+                new RaftDriver(
+                        node, storage, recorder, sent::addAll, recorder, 1000, LogLimits.ofHeap());
         return new Member(id, driver, new LostLeader(id, node));
     }
 

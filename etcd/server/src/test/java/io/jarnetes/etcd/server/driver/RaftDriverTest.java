@@ -32,6 +32,10 @@ import org.junit.jupiter.api.Test;
 final class RaftDriverTest {
     private static final long BEGIN = 10;
     private static final int PROPOSAL_TICKS = 3;
+    private static final ConfState THREE = ConfState.ofVoters(List.of(1L, 2L, 3L));
+
+    /** Room for 10 and for 30 of the entries here, which have three bytes. */
+    private static final LogLimits LIMITS = new LogLimits(30, 90, Config.NO_LIMIT, Config.NO_LIMIT);
 
     private final MemoryStorage storage = new MemoryStorage();
     private final Recorder recorder = new Recorder();
@@ -48,7 +52,8 @@ final class RaftDriverTest {
                                 .preVote(false)
                                 .build());
         RaftDriver driver =
-                new RaftDriver(node, storage, recorder, recorder::send, recorder, PROPOSAL_TICKS);
+                new RaftDriver(
+                        node, storage, recorder, recorder::send, recorder, PROPOSAL_TICKS, LIMITS);
         drivers.add(driver);
         return driver;
     }
@@ -330,6 +335,47 @@ final class RaftDriverTest {
         leader.forget(30, conf, 1);
         leader.forget(99, conf, 1);
         assertThat(storage.firstIndex()).isEqualTo(26);
+    }
+
+    @Test
+    void theEntriesInMemoryAreLimitedInBytes() {
+        RaftDriver leader = leader();
+        write(leader, 12, 60);
+        leader.step(answer(3, 60));
+        leader.forget(60, THREE, 5_000);
+        assertThat(storage.firstIndex()).isEqualTo(51);
+    }
+
+    @Test
+    void moreBytesAreKeptForASlowFollower() {
+        RaftDriver leader = leader();
+        write(leader, 12, 40);
+        leader.forget(40, THREE, 5_000);
+        assertThat(storage.firstIndex()).isEqualTo(12);
+
+        write(leader, 41, 60);
+        leader.forget(60, THREE, 5_000);
+        assertThat(storage.firstIndex()).isEqualTo(31);
+    }
+
+    @Test
+    void aSnapshotThatNeverArrivesKeepsALimitedBacklog() {
+        aFollowerThatIsFarBehindGetsASnapshot();
+        RaftDriver leader = drivers.getLast();
+        write(leader, 17, 60);
+        leader.forget(60, THREE, 1);
+        assertThat(storage.firstIndex()).isEqualTo(31);
+    }
+
+    @Test
+    void aFollowerTakesNoEntriesWhileTooManyWaitToBeApplied() {
+        RaftDriver follower = driver(1L, 2L, 3L);
+        LongStream.rangeClosed(11, 60).forEach(index -> receive(follower, append(index)));
+        assertThat(storage.lastIndex()).isEqualTo(42);
+
+        follower.appliedTo(20);
+        receive(follower, append(43));
+        assertThat(storage.lastIndex()).isEqualTo(43);
     }
 
     private static String indexes(long first, long last) {

@@ -19,6 +19,7 @@ import io.jarnetes.etcd.raft.message.SnapshotMetadata;
 import io.jarnetes.etcd.server.driver.AppliedWaits;
 import io.jarnetes.etcd.server.driver.DriverEvents;
 import io.jarnetes.etcd.server.driver.DurableLog;
+import io.jarnetes.etcd.server.driver.LogLimits;
 import io.jarnetes.etcd.server.driver.RaftDriver;
 import io.jarnetes.etcd.server.driver.RaftRounds;
 import io.jarnetes.etcd.server.driver.ReadIndexer;
@@ -73,7 +74,7 @@ final class RaftLoopTest {
                         new byte[0], new SnapshotMetadata(ConfState.ofVoters(List.of(1L)), 1, 1)));
         storage.setHardState(new HardState(1, 0, 1));
         RawNode node = new RawNode(Config.builder(1, storage, new Random(1)).applied(1).build());
-        return new RaftDriver(node, storage, disk, messages -> {}, applier, 50);
+        return new RaftDriver(node, storage, disk, messages -> {}, applier, 50, LogLimits.ofHeap());
     }
 
     @AfterEach

@@ -1,12 +1,14 @@
 package io.jarnetes.etcd.storage.lease;
 
 import io.jarnetes.etcd.storage.backend.Backend;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -36,7 +38,9 @@ public final class Lessor {
     private final LessorConfig config;
     private final long startNanos;
     private final Map<Long, LeaseState> leases = new HashMap<>();
-    private final Map<ByteBuffer, LeaseState> byKey = new HashMap<>();
+    // Each Event of Kubernetes is here. A hash map would need a wrapper for each key, and never
+    // shrinks.
+    private final NavigableMap<byte[], LeaseState> byKey = new TreeMap<>(Arrays::compareUnsigned);
     private final TimedQueue expiries = new TimedQueue();
     private final TimedQueue checkpoints = new TimedQueue();
     private Backend backend;
@@ -158,7 +162,7 @@ public final class Lessor {
             // freezes batches only between two entries.
             LeaseBucket.delete(backend, id);
             if (lease != null) {
-                lease.keys.forEach(key -> byKey.remove(ByteBuffer.wrap(key)));
+                lease.keys.forEach(key -> byKey.remove(key));
                 lease.settle();
             }
         }
@@ -242,7 +246,7 @@ public final class Lessor {
             return;
         }
         LeaseState lease = known(id);
-        LeaseState before = byKey.put(ByteBuffer.wrap(key), lease);
+        LeaseState before = byKey.put(key, lease);
         if (before != lease) {
             if (before != null) {
                 before.keys.remove(key);
@@ -252,10 +256,8 @@ public final class Lessor {
     }
 
     private void detach(byte[] key) {
-        if (byKey.isEmpty()) {
-            return;
-        }
-        LeaseState before = byKey.remove(ByteBuffer.wrap(key));
+
+        LeaseState before = byKey.remove(key);
         if (before != null) {
             before.keys.remove(key);
         }
@@ -263,7 +265,7 @@ public final class Lessor {
 
     /** The lease that a key is attached to, or 0. */
     public synchronized long leaseOf(byte[] key) {
-        LeaseState lease = byKey.get(ByteBuffer.wrap(key));
+        LeaseState lease = byKey.get(key);
         return lease == null ? 0 : lease.id;
     }
 

@@ -73,9 +73,8 @@ public final class Mvcc implements RangeDeleter {
     }
 
     private Contents load(Backend backend) {
-        Restorer restorer = new Restorer(backend);
+        Restorer restorer = new Restorer(backend, lessor);
         restorer.run();
-        restorer.attachTo(lessor);
         Contents loaded = new Contents(backend, restorer);
         long scheduled = restorer.scheduledCompactRevision();
         if (scheduled > loaded.compactRevision) {

@@ -11,9 +11,6 @@ import io.jarnetes.etcd.storage.mvcc.kv.KeyValue;
 import io.jarnetes.etcd.storage.mvcc.kv.KeyValueCodec;
 import io.jarnetes.etcd.storage.mvcc.kv.Revision;
 import java.lang.foreign.MemorySegment;
-import java.nio.ByteBuffer;
-import java.util.HashMap;
-import java.util.Map;
 
 /**
  * Builds the index from a backend. Also finds the current revision, the compactions and the leases
@@ -22,14 +19,15 @@ import java.util.Map;
 final class Restorer {
     private final Backend backend;
     private final KeyIndex index = new KeyIndex(System.identityHashCode(this));
-    private final Map<ByteBuffer, Long> leases = new HashMap<>();
+    private final Lessor lessor;
     private Revision last = new Revision(0, 0);
     private long currentRevision = 1;
     private long finishedCompactRevision = -1;
     private long scheduledCompactRevision = -1;
 
-    Restorer(Backend backend) {
+    Restorer(Backend backend, Lessor lessor) {
         this.backend = backend;
+        this.lessor = lessor;
     }
 
     KeyIndex index() {
@@ -87,19 +85,8 @@ final class Restorer {
         KeyValue kv = KeyValueCodec.read(value).withoutValue();
         index.restore(kv, revision, tombstone);
         currentRevision = revision.main();
-        if (kv.lease() != 0 && !tombstone) {
-            leases.put(ByteBuffer.wrap(kv.key()), kv.lease());
-        } else if (!leases.isEmpty()) {
-            leases.remove(ByteBuffer.wrap(kv.key()));
-        }
-    }
-
-    /** Attaches the keys to their leases. Like upstream, ignores leases that no longer exist. */
-    void attachTo(Lessor lessor) {
-        leases.forEach((key, lease) -> {
-            if (lessor.exists(lease)) {
-                lessor.attach(lease, key.array());
-            }
-        });
+        // Like upstream, ignore leases that no longer exist.
+        boolean leased = kv.lease() != 0 && !tombstone && lessor.exists(kv.lease());
+        lessor.attach(leased ? kv.lease() : 0, kv.key());
     }
 }

@@ -87,6 +87,7 @@ final class ApplySide implements ApplyEvents {
                 new SnapshotSchedule(
                         world.profile().snapshotEntries(),
                         FORGET_ENTRIES,
+                        Life.LOG_LIMITS,
                         snapshot.index(),
                         Log.none());
         applying = new ApplyDriver(stores, applier, applied, schedule, raft);

@@ -16,6 +16,7 @@ import io.jarnetes.etcd.raft.message.Snapshot;
 import io.jarnetes.etcd.server.driver.ApplyDriver;
 import io.jarnetes.etcd.server.driver.Campaign;
 import io.jarnetes.etcd.server.driver.DriverEvents;
+import io.jarnetes.etcd.server.driver.LogLimits;
 import io.jarnetes.etcd.server.driver.LostLeader;
 import io.jarnetes.etcd.server.driver.RaftDriver;
 import io.jarnetes.etcd.server.driver.RaftRounds;
@@ -35,6 +36,9 @@ import java.util.function.Consumer;
  * {@link ApplySide} is the apply thread.
  */
 final class Life implements DriverEvents, ApplyDriver.Raft {
+    /** So small that the sizes of entries matter as well as their number. */
+    static final LogLimits LOG_LIMITS = new LogLimits(400, 4_000, 20_000, Long.MAX_VALUE);
+
     private static final int CATCH_UP_ENTRIES = 10;
     private static final int RETRY_READ_TICKS = 5;
     private static final int READ_TIMEOUT_TICKS = 50;
@@ -74,7 +78,13 @@ final class Life implements DriverEvents, ApplyDriver.Raft {
         log = new MemberLog(world.sabotage().log(boot.log()), chain, member::syncMicros);
         driver =
                 new RaftDriver(
-                        boot.node(), storage, log, this::send, this, 5 * Boot.ELECTION_TICKS);
+                        boot.node(),
+                        storage,
+                        log,
+                        this::send,
+                        this,
+                        5 * Boot.ELECTION_TICKS,
+                        LOG_LIMITS);
         lostLeader = new LostLeader(member.id(), boot.node());
         campaign = new Campaign(member.id(), boot.node());
         applying = new ApplySide(member, world, durable, boot, driver, this);

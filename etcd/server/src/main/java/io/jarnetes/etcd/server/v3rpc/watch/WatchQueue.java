@@ -35,7 +35,8 @@ final class WatchQueue {
     private static final long LEAST_BYTES = 2 << 10;
 
     /** More only waits if it is a single response. */
-    private static final long MOST_BYTES = 16 << 20;
+    private static final long MOST_BYTES =
+            Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 64);
 
     private final Share share;
     private final BooleanSupplier clientReads;

@@ -67,7 +67,7 @@ final class KeyTable {
         @Nullable KeyHistory[] now = places;
         // At least three places in ten stay empty, which keeps searches short.
         if ((taken + 1) * 10L > now.length * 7L) {
-            now = rebuilt(now);
+            now = rebuild(now);
         }
         place(now, history);
         taken++;
@@ -83,10 +83,11 @@ final class KeyTable {
         PLACES.setRelease(places, at, history);
     }
 
-    private @Nullable KeyHistory[] rebuilt(@Nullable KeyHistory[] old) {
-        // Grow only if present keys fill much of the table. Otherwise dropping the places of
-        // removed keys frees enough.
-        int length = size * 10L > old.length * 3L ? old.length * 2 : old.length;
+    private @Nullable KeyHistory[] rebuild(@Nullable KeyHistory[] old) {
+        int length = FIRST_PLACES;
+        while (size * 10L > length * 4L) {
+            length *= 2;
+        }
         @Nullable KeyHistory[] fresh = new KeyHistory[length];
         taken = 0;
         for (KeyHistory history : old) {
@@ -102,6 +103,10 @@ final class KeyTable {
     /** Stops counting a history that is marked as removed. Only for the writer. */
     void noteRemoved() {
         size--;
+        // A removed history stays in memory for as long as it has its place.
+        if (taken > FIRST_PLACES && size < taken / 2) {
+            rebuild(places);
+        }
     }
 
     /** All histories, in no particular order. Only for the writer. */
