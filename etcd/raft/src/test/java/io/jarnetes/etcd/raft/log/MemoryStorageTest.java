@@ -59,4 +59,15 @@ final class MemoryStorageTest {
         assertThat(log.entries(1, 6, 0)).hasSize(1);
         assertThat(log.entries(1, 6, 2L * one)).hasSize(2);
     }
+
+    @Test
+    void sizesFollowReplacementsAndCompactions() {
+        MemoryStorage log = new MemoryStorage();
+        log.append(entries(1, 1, 5));
+        log.append(List.of(new Entry(EntryType.NORMAL, 2, 4, new byte[100])));
+        assertThat(log.bytes(1, 4)).isEqualTo(102);
+        log.compact(2);
+        assertThat(log.bytes(0, 9)).isEqualTo(101);
+        assertThat(log.bytes(2, 3)).isOne();
+    }
 }

@@ -54,6 +54,7 @@ final class Commit {
         writeMeta(meta);
         sync();
         committed = meta;
+        pages.committed();
     }
 
     private void grow(Tx tx) {

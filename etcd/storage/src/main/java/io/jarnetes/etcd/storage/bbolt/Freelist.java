@@ -27,6 +27,11 @@ final class Freelist {
     private int pendingCount;
     private int cursor;
 
+    // No free run has this many pages. A compaction leaves a great many short runs, and without
+    // this each
+    // large node of a commit would search them all.
+    private int missingRun = Integer.MAX_VALUE;
+
     private final ArrayDeque<Freed> pending = new ArrayDeque<>();
     // The transaction that wrote each run of pages, by the run's first page. A run that isn't
     // listed is older than every reader.
@@ -72,6 +77,7 @@ final class Freelist {
         allocated = new ArrayList<>();
         freed = new Freed(txid, new ArrayList<>(), Integer.MAX_VALUE);
         cursor = startOfLongestRun();
+        missingRun = Integer.MAX_VALUE;
     }
 
     private void release(long[] readers) {
@@ -143,11 +149,15 @@ final class Freelist {
 
     /** Allocates consecutive free pages and returns the first; 0 if there is no such run. */
     long allocate(int pages) {
+        if (pages >= missingRun) {
+            return 0;
+        }
         int start = find(pages, cursor);
         if (start < 0) {
             start = find(pages, 0);
         }
         if (start < 0) {
+            missingRun = pages;
             return 0;
         }
         free.clear(start, start + pages);

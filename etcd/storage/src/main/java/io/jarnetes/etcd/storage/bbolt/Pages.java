@@ -2,8 +2,11 @@ package io.jarnetes.etcd.storage.bbolt;
 
 import io.jarnetes.etcd.storage.disk.CorruptFileException;
 import io.jarnetes.etcd.storage.disk.DiskFile;
+import java.io.UncheckedIOException;
 import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * The pages of a file, mapped for reading in chunks that stay mapped until the file is closed. Only
@@ -20,12 +23,19 @@ final class Pages {
 
     private static final long MOST_RESIDENT_BYTES = 16 << 20;
 
+    /** Under load, this many commits take about two seconds. */
+    private static final int COMMITS_BETWEEN_UNLOADS = 16;
+
     private final DiskFile file;
     private final int pageSize;
     private final long chunkBytes;
     private final boolean frugal;
     private volatile MemorySegment[] chunks = {};
     private volatile long mappedBytes;
+
+    // Includes the shorter mappings that were replaced.
+    private final List<MemorySegment> mappings = new ArrayList<>();
+    private long commits;
 
     // Estimates, which threads may overwrite for each other.
     private long lastWindow;
@@ -68,6 +78,7 @@ final class Pages {
         for (int i = kept; i < needed; i++) {
             long from = i * chunkBytes;
             next[i] = file.map(from, Math.min(chunkBytes, bytes - from));
+            mappings.add(next[i]);
         }
         chunks = next;
         mappedBytes = bytes;
@@ -169,7 +180,7 @@ final class Pages {
         }
         MemorySegment[] now = chunks;
         if (frugal) {
-            touch(offset, size, now);
+            touch(offset, size);
         }
         int first = (int) (offset / chunkBytes);
         long within = offset - first * chunkBytes;
@@ -187,8 +198,17 @@ final class Pages {
         return whole;
     }
 
-    /** Unloaded pages stay in the system's cache, and come back when they are read. */
-    private void touch(long offset, long size, MemorySegment[] mapped) {
+    /**
+     * Called by the writer after each commit. Nearly every page is read soon after it was written,
+     * and seldom again, but would count as the process's memory until the file is closed.
+     */
+    void committed() {
+        if (chunks.length > 1 && ++commits % COMMITS_BETWEEN_UNLOADS == 0) {
+            unload();
+        }
+    }
+
+    private void touch(long offset, long size) {
         long last = (offset + size - 1) / WINDOW_BYTES;
         if (last != lastWindow) {
             lastWindow = last;
@@ -196,7 +216,16 @@ final class Pages {
         }
         if (residentBytes > MOST_RESIDENT_BYTES) {
             residentBytes = 0;
-            Arrays.stream(mapped).filter(MemorySegment::isMapped).forEach(MemorySegment::unload);
+            unload();
+        }
+    }
+
+    /** Unloaded pages stay in the system's cache, and come back when they are read. */
+    private void unload() {
+        try {
+            mappings.stream().filter(MemorySegment::isMapped).forEach(MemorySegment::unload);
+        } catch (UncheckedIOException _) {
+            // This is only advice, which the system refuses for locked memory.
         }
     }
 

@@ -69,18 +69,19 @@ final class StoreReadTxn implements ReadTxn, History {
                     : new StoredRange(List.of(load(view, found)), current, 1);
         }
         List<StoredKeyValue> kvs = new ArrayList<>();
-        long[] count = {0};
         index.visit(
                 range,
                 at,
-                (key, found) -> {
-                    if (isWithin(options, count[0])) {
-                        kvs.add(load(view, found));
-                    }
-                    count[0]++;
-                    return options.total() || isWithin(options, count[0]);
+                (_, found) -> {
+                    kvs.add(load(view, found));
+                    return isWithin(options, kvs.size());
                 });
-        return new StoredRange(kvs, current, count[0]);
+        return new StoredRange(kvs, current, count(index, range, at, options, kvs.size()));
+    }
+
+    private static long count(
+            KeyIndex index, KeyRange range, long at, RangeOptions options, int read) {
+        return options.total() && !isWithin(options, read) ? index.count(range, at) : read;
     }
 
     private static boolean isWithin(RangeOptions options, long count) {
@@ -99,18 +100,14 @@ final class StoreReadTxn implements ReadTxn, History {
             KeyRange range,
             RangeOptions options) {
         List<StoredKeyValue> kvs = new ArrayList<>();
-        long[] count = {0};
         index.visitPuts(
                 range,
                 at,
                 (key, put) -> {
-                    if (isWithin(options, count[0])) {
-                        kvs.add(keyAlone(view, key, put));
-                    }
-                    count[0]++;
-                    return options.total() || isWithin(options, count[0]);
+                    kvs.add(keyAlone(view, key, put));
+                    return isWithin(options, kvs.size());
                 });
-        return new StoredRange(kvs, current, count[0]);
+        return new StoredRange(kvs, current, count(index, range, at, options, kvs.size()));
     }
 
     private static StoredKeyValue keyAlone(View view, byte[] key, KeyHistory.Seen put) {

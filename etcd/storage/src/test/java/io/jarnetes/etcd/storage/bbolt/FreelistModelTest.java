@@ -102,6 +102,11 @@ final class FreelistModelTest {
         private Run allocate(int pages, BitSet forbidden) {
             long first = freelist.allocate(pages);
             if (first == 0) {
+                for (int page = FIRST_PAGE; page + pages <= highWater; page++) {
+                    if (forbidden.get(page, page + pages).isEmpty()) {
+                        throw new AssertionError("the free run at " + page + " was overlooked");
+                    }
+                }
                 first = highWater;
                 highWater += pages;
                 freelist.grew(first, pages);

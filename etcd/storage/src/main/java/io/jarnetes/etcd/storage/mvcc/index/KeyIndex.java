@@ -23,6 +23,7 @@ public final class KeyIndex {
     private final AtomicLong alive = new AtomicLong();
     // Held by the apply thread and the compaction while they add or remove a key.
     private final Object structure = new Object();
+    private long restoredMain;
 
     /**
      * An empty index.
@@ -94,16 +95,7 @@ public final class KeyIndex {
         if (range.single()) {
             return get(range.key(), atMain) == null ? 0 : 1;
         }
-        long[] count = {0};
-        ordered.visit(
-                range,
-                history -> {
-                    if (history.existsAt(atMain)) {
-                        count[0]++;
-                    }
-                    return true;
-                });
-        return count[0];
+        return ordered.count(range, atMain);
     }
 
     /** Adds a put. */
@@ -123,7 +115,9 @@ public final class KeyIndex {
                 continue;
             }
             if (fresh) {
-                add(history);
+                add(history, main);
+            } else if (!wasAlive) {
+                ordered.changed(history, main);
             }
             if (!wasAlive) {
                 alive.incrementAndGet();
@@ -132,10 +126,10 @@ public final class KeyIndex {
         }
     }
 
-    private void add(KeyHistory history) {
+    private void add(KeyHistory history, long main) {
         synchronized (structure) {
             table.add(history);
-            ordered.add(history);
+            ordered.add(history, main);
         }
     }
 
@@ -146,6 +140,7 @@ public final class KeyIndex {
             throw new IllegalStateException(
                     "can't delete a key that doesn't exist: " + KeyValue.printable(key));
         }
+        ordered.changed(history, main);
         alive.decrementAndGet();
     }
 
@@ -154,6 +149,7 @@ public final class KeyIndex {
      * see the key before {@link #restored} is called.
      */
     public void restore(KeyValue kv, Revision revision, boolean tombstone) {
+        restoredMain = revision.main();
         int hash = table.hash(kv.key());
         KeyHistory history = table.get(kv.key(), hash);
         if (history == null) {
@@ -179,7 +175,7 @@ public final class KeyIndex {
 
     /** Sorts all restored keys, which makes them visible to ranges. */
     public void restored() {
-        ordered.build(table.all());
+        ordered.build(table.all(), restoredMain);
     }
 
     /** Drops the revisions of a key that no read at {@code compactMain} or later can see. */

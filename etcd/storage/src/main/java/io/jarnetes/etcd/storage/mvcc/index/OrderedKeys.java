@@ -16,12 +16,35 @@ final class OrderedKeys {
     private static final int BUILT_LEAF = 192;
     private static final KeyHistory[] NOTHING = new KeyHistory[0];
 
+    /**
+     * How many keys of a leaf exist, at {@code sinceMain} and all later revisions. Each page of a
+     * list counts all keys after it, so counting them one by one would take quadratic time.
+     */
+    private record Tally(int alive, long sinceMain) {}
+
     private static final class Leaf {
         private volatile KeyHistory[] histories;
 
-        Leaf(KeyHistory[] histories) {
+        // Only the apply thread writes it, before readers can ask for the revision.
+        private volatile Tally tally;
+
+        /**
+         * @param main no key was created or deleted after this revision
+         */
+        Leaf(KeyHistory[] histories, long main) {
             this.histories = histories;
+            this.tally = new Tally(existing(histories, 0, histories.length, main), main);
         }
+
+        void changed(int alive, long main) {
+            tally = new Tally(tally.alive() + alive, main);
+        }
+    }
+
+    /** Receives the part of a leaf that lies within a range; returns whether it wants more. */
+    @FunctionalInterface
+    private interface PartVisitor {
+        boolean visit(Leaf leaf, KeyHistory[] histories, int from, int to);
     }
 
     /**
@@ -65,10 +88,10 @@ final class OrderedKeys {
     }
 
     private volatile Directory directory =
-            new Directory(new Leaf[] {new Leaf(NOTHING)}, new byte[][] {new byte[0]});
+            new Directory(new Leaf[] {new Leaf(NOTHING, 0)}, new byte[][] {new byte[0]});
 
-    /** Replaces everything with these histories. */
-    void build(KeyHistory[] histories) {
+    /** Replaces everything with these histories, whose newest revision is {@code main}. */
+    void build(KeyHistory[] histories, long main) {
         KeySort.sort(histories);
         int count = Math.max(1, Math.ceilDiv(histories.length, BUILT_LEAF));
         Leaf[] leaves = new Leaf[count];
@@ -76,7 +99,7 @@ final class OrderedKeys {
         for (int i = 0; i < count; i++) {
             int from = i * BUILT_LEAF;
             int to = Math.min(histories.length, from + BUILT_LEAF);
-            leaves[i] = new Leaf(Arrays.copyOfRange(histories, from, to));
+            leaves[i] = new Leaf(Arrays.copyOfRange(histories, from, to), main);
             bounds[i] = from < to ? histories[from].key() : new byte[0];
         }
         directory = new Directory(leaves, bounds);
@@ -97,8 +120,8 @@ final class OrderedKeys {
         return low;
     }
 
-    /** Adds a history whose key isn't there yet. Only for the writer. */
-    void add(KeyHistory history) {
+    /** Adds a key that isn't there yet, and was created at {@code main}. Only for the writer. */
+    void add(KeyHistory history, long main) {
         Directory now = directory;
         int at = now.find(history.key());
         Leaf leaf = now.leaves()[at];
@@ -110,6 +133,7 @@ final class OrderedKeys {
             more[place] = history;
             System.arraycopy(old, place, more, place + 1, old.length - place);
             leaf.histories = more;
+            leaf.changed(1, main);
             return;
         }
         // If keys are added in rising order, the old leaf stays full. Otherwise it is split in the
@@ -117,12 +141,20 @@ final class OrderedKeys {
         int split = place == old.length ? old.length : old.length / 2;
         KeyHistory[] left = Arrays.copyOf(old, split);
         if (place == old.length) {
-            directory = now.with(at, leaf, new Leaf(new KeyHistory[] {history}));
+            directory = now.with(at, leaf, new Leaf(new KeyHistory[] {history}, main));
             return;
         }
         KeyHistory[] right = Arrays.copyOfRange(old, split, old.length);
-        directory = now.with(at, new Leaf(left), new Leaf(right));
-        add(history);
+        directory = now.with(at, new Leaf(left, main), new Leaf(right, main));
+        add(history, main);
+    }
+
+    /**
+     * Notes that a key that is here was just deleted, or created again. Only for the apply thread.
+     */
+    void changed(KeyHistory history, long main) {
+        Directory now = directory;
+        now.leaves()[now.find(history.key())].changed(history.alive() ? 1 : -1, main);
     }
 
     /** Removes a history. Only for the writer. */
@@ -160,6 +192,43 @@ final class OrderedKeys {
 
     /** Visits the histories of a range in order until the visitor returns false. */
     void visit(KeyRange range, Predicate<KeyHistory> visitor) {
+        visitParts(
+                range,
+                (_, histories, from, to) -> {
+                    for (int at = from; at < to; at++) {
+                        if (!visitor.test(histories[at])) {
+                            return false;
+                        }
+                    }
+                    return true;
+                });
+    }
+
+    /** The number of keys of a range that a read at {@code atMain} sees. */
+    long count(KeyRange range, long atMain) {
+        long[] count = {0};
+        visitParts(
+                range,
+                (leaf, histories, from, to) -> {
+                    Tally tally = leaf.tally;
+                    boolean known = to - from == histories.length && tally.sinceMain() <= atMain;
+                    count[0] += known ? tally.alive() : existing(histories, from, to, atMain);
+                    return true;
+                });
+        return count[0];
+    }
+
+    private static int existing(KeyHistory[] histories, int from, int to, long atMain) {
+        int count = 0;
+        for (int at = from; at < to; at++) {
+            if (histories[at].existsAt(atMain)) {
+                count++;
+            }
+        }
+        return count;
+    }
+
+    private void visitParts(KeyRange range, PartVisitor visitor) {
         byte[] end = range.end();
         if (range.empty() || end == null) {
             return;
@@ -173,12 +242,7 @@ final class OrderedKeys {
             if (endsWithin(now, i, end)) {
                 to = search(histories, end);
             }
-            for (int at = from; at < to; at++) {
-                if (!visitor.test(histories[at])) {
-                    return;
-                }
-            }
-            if (to < histories.length) {
+            if (!visitor.visit(now.leaves()[i], histories, from, to) || to < histories.length) {
                 return;
             }
         }

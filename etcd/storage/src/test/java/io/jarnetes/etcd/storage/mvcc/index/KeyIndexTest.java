@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.etcd.storage.mvcc.kv.KeyRange;
 import io.jarnetes.etcd.storage.mvcc.kv.KeyValue;
 import io.jarnetes.etcd.storage.mvcc.kv.Revision;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -86,6 +87,35 @@ class KeyIndexTest {
                 .usingElementComparator(Arrays::compareUnsigned)
                 .containsExactlyElementsOf(alive.stream().filter(range::contains).toList());
         assertThat(index.count(KeyRange.all(), main)).isEqualTo(alive.size());
+        assertThat(index.count(range, main)).isEqualTo(found.size());
+        for (long past = main - 10; past < main; past++) {
+            List<byte[]> seen = new ArrayList<>();
+            index.visit(KeyRange.all(), past, (key, _) -> seen.add(key));
+            assertThat(index.count(KeyRange.all(), past)).isEqualTo(seen.size());
+        }
+    }
+
+    @Test
+    void compactedKeysLeaveTheHeap() {
+        KeyIndex index = new KeyIndex(5);
+        WeakReference<byte[]> second = new WeakReference<>(null);
+        for (int i = 0; i < 5000; i++) {
+            byte[] key = numbered(i);
+            second = i == 1 ? new WeakReference<>(key) : second;
+            index.put(key, 2, i);
+        }
+        for (int i = 0; i < 4999; i++) {
+            index.tombstone(numbered(i), 3, i);
+            index.compact(numbered(i), 4);
+        }
+        System.gc();
+        assertThat(second.get()).isNull();
+        assertThat(index.get(numbered(4999), 4)).isEqualTo(new Revision(2, 4999));
+        assertThat(index.count(KeyRange.all(), 4)).isOne();
+    }
+
+    private static byte[] numbered(int number) {
+        return ("k" + number).getBytes(ISO_8859_1);
     }
 
     @Test
