@@ -6,7 +6,6 @@ import io.jarnetes.scheduler.framework.NodeInfo;
 import io.jarnetes.scheduler.framework.PodInfo;
 import io.jarnetes.scheduler.framework.Snapshot;
 import io.jarnetes.scheduler.framework.Volumes;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +22,10 @@ final class Cache {
 
     private final Map<String, NodeInfo> nodes = new LinkedHashMap<>();
     private final Map<String, Placed> pods = new HashMap<>();
+
+    /** The pods of nodes that aren't known, by the node's name and then by UID. */
+    private final Map<String, Map<String, PodInfo>> withoutNode = new HashMap<>();
+
     private final Map<String, Map<String, String>> namespaces = new HashMap<>();
     private final VolumeCache volumes = new VolumeCache();
     private final Map<String, PodDisruptionBudget> budgets = new LinkedHashMap<>();
@@ -43,18 +46,22 @@ final class Cache {
             nodes.put(node.name(), before.withNode(node));
             return;
         }
-        List<PodInfo> there = new ArrayList<>();
-        for (Placed placed : pods.values()) {
-            if (placed.node().equals(node.name())) {
-                there.add(placed.pod());
-            }
-        }
-        nodes.put(node.name(), NodeInfo.of(node, there));
+        Map<String, PodInfo> there = withoutNode.remove(node.name());
+        nodes.put(
+                node.name(),
+                NodeInfo.of(node, there == null ? List.of() : List.copyOf(there.values())));
     }
 
     synchronized void nodeGone(String name) {
         snapshot = null;
-        nodes.remove(name);
+        NodeInfo gone = nodes.remove(name);
+        if (gone != null) {
+            gone.pods().forEach(pod -> awaitNode(pod, name));
+        }
+    }
+
+    private void awaitNode(PodInfo pod, String node) {
+        withoutNode.computeIfAbsent(node, _ -> new HashMap<>()).put(pod.uid(), pod);
     }
 
     synchronized @Nullable NodeInfo find(String name) {
@@ -102,14 +109,20 @@ final class Cache {
         NodeInfo info = nodes.get(node);
         if (info != null) {
             nodes.put(node, info.with(pod));
+        } else {
+            awaitNode(pod, node);
         }
     }
 
     private void unplace(String uid) {
         Placed before = pods.remove(uid);
-        NodeInfo info = before == null ? null : nodes.get(before.node());
-        if (before != null && info != null) {
-            nodes.put(before.node(), info.without(uid));
+        if (before == null) {
+            return;
+        }
+        nodes.computeIfPresent(before.node(), (_, node) -> node.without(before.pod()));
+        Map<String, PodInfo> there = withoutNode.get(before.node());
+        if (there != null && there.remove(uid) != null && there.isEmpty()) {
+            withoutNode.remove(before.node());
         }
     }
 

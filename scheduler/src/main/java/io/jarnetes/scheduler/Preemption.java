@@ -5,6 +5,7 @@ import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.LabelSelector;
 import io.jarnetes.kubemodel.objects.workloads.PodDisruptionBudget;
 import io.jarnetes.scheduler.framework.Diagnosis;
+import io.jarnetes.scheduler.framework.FilterPlugin;
 import io.jarnetes.scheduler.framework.NodeInfo;
 import io.jarnetes.scheduler.framework.PodInfo;
 import io.jarnetes.scheduler.framework.Profile;
@@ -51,8 +52,9 @@ final class Preemption {
 
         /** The earliest start among its victims of the highest priority. */
         Instant oldest() {
+            long highest = highest();
             return victims.stream()
-                    .filter(pod -> pod.priority() == highest())
+                    .filter(pod -> pod.priority() == highest)
                     .map(Preemption::started)
                     .min(Comparator.naturalOrder())
                     .orElse(Instant.MIN);
@@ -154,20 +156,18 @@ final class Preemption {
      */
     private static Optional<Candidate> candidate(
             PodInfo pod, NodeInfo node, Profile profile, Snapshot cluster, List<String> reasons) {
-        List<PodInfo> lower =
-                node.pods().stream()
-                        .filter(other -> other.priority() < pod.priority())
-                        .sorted(IMPORTANCE)
-                        .toList();
+        List<PodInfo> lower = new ArrayList<>(node.pods().below(pod.priority()));
+        lower.sort(IMPORTANCE);
         if (lower.isEmpty()) {
             reasons.add(NO_VICTIMS);
             return Optional.empty();
         }
         NodeInfo left = node;
         for (PodInfo other : lower) {
-            left = left.without(other.uid());
+            left = left.without(other);
         }
-        Verdict without = profile.fits(pod, left, cluster);
+        FilterPlugin.NodeFilter filter = profile.afterEvicting(lower, pod, cluster);
+        Verdict without = filter.test(left);
         if (!without.fits()) {
             reasons.addAll(without.reasons());
             return Optional.empty();
@@ -181,7 +181,7 @@ final class Preemption {
         // fits.
         for (PodInfo other : order) {
             NodeInfo spared = left.with(other);
-            if (profile.fits(pod, spared, cluster).fits()) {
+            if (filter.test(spared).fits()) {
                 left = spared;
             } else {
                 victims.add(other);

@@ -22,6 +22,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,10 @@ final class SchedulingLoop implements Runnable {
     /** The message of upstream's DynamicResources plugin about a pod without claims. */
     private static final String NO_CLAIMS = "no new claims to deallocate, ";
 
+    /** Choosing nodes is faster than binding, and each unfinished binding holds a thread. */
+    private static final int MAX_BINDINGS = 500;
+
+    private final Semaphore bindingTurns = new Semaphore(MAX_BINDINGS);
     private final ApiClient client;
     private final Binder binder;
     private final VolumeBinder volumes;
@@ -97,7 +102,7 @@ final class SchedulingLoop implements Runnable {
         }
     }
 
-    private void one(QueuedPod queued) {
+    private void one(QueuedPod queued) throws InterruptedException {
         PodInfo pod = queued.pod();
         Profile profile = profiles.get(pod.pod().schedulerName());
         KubeObject now =
@@ -118,7 +123,7 @@ final class SchedulingLoop implements Runnable {
         }
     }
 
-    private void schedule(QueuedPod queued, Profile profile) {
+    private void schedule(QueuedPod queued, Profile profile) throws InterruptedException {
         PodInfo pod = queued.pod();
         if (!claims.admits(pod.pod())) {
             // As upstream, the pod gets neither a condition nor an event.
@@ -146,7 +151,7 @@ final class SchedulingLoop implements Runnable {
             }
             VolumeBinder.Plan plan =
                     volumes.assume(pod, node.name(), VolumeBinding.unbound(pod, node, cluster));
-            bindings.start(() -> bind(queued, plan, profile));
+            startBinding(queued, plan, profile);
             return;
         }
         preempt(queued, placement.diagnosis(), profile, cluster);
@@ -168,6 +173,20 @@ final class SchedulingLoop implements Runnable {
         if (node != null && !evict(pod, node.name(), preemption.victims())) {
             queue.erred(pod.uid());
         }
+    }
+
+    private void startBinding(QueuedPod queued, VolumeBinder.Plan plan, Profile profile)
+            throws InterruptedException {
+        // A pod may wait for its volumes for minutes, and mustn't hold up others meanwhile.
+        int turns = plan.choices().isEmpty() ? 1 : 0;
+        bindingTurns.acquire(turns);
+        bindings.start(() -> {
+            try {
+                bind(queued, plan, profile);
+            } finally {
+                bindingTurns.release(turns);
+            }
+        });
     }
 
     private void bind(QueuedPod queued, VolumeBinder.Plan plan, Profile profile) {

@@ -50,4 +50,16 @@ class CacheTest {
         cache.forget(bound.uid());
         assertThat(pods()).isEqualTo(1);
     }
+
+    @Test
+    void aNodeThatComesBackHasThePodsThatAreLeft() {
+        cache.node(NODE);
+        cache.pod(bound);
+        cache.assume(waiting, "node-0");
+        cache.nodeGone("node-0");
+        cache.forget(waiting.uid());
+        cache.node(NODE);
+
+        assertThat(cache.snapshot().nodes().getFirst().pods()).containsExactly(bound);
+    }
 }

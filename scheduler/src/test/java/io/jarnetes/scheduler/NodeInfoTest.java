@@ -40,7 +40,7 @@ class NodeInfoTest {
                         .with(choosy);
         assertThat(node.byController()).containsOnlyKeys("r").containsEntry("r", 2);
         assertThat(node.withAffinity()).containsExactly(choosy);
-        assertThat(node.without("a").byController()).containsEntry("r", 1);
-        assertThat(node.without(choosy.uid()).withAffinity()).isEmpty();
+        assertThat(node.without(node.pods().getFirst()).byController()).containsEntry("r", 1);
+        assertThat(node.without(choosy).withAffinity()).isEmpty();
     }
 }

@@ -1,5 +1,6 @@
 package io.jarnetes.scheduler.framework;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which nodes fit a pod. */
@@ -38,4 +39,12 @@ public interface FilterPlugin {
      * @return null if every node fits
      */
     @Nullable NodeFilter prepare(PodInfo pod, Snapshot cluster);
+
+    /**
+     * Whether {@link #prepare} may give another filter once some of these other pods have come or
+     * gone. What a filter reads from the node that it tests doesn't count.
+     */
+    default boolean dependsOn(PodInfo pod, List<PodInfo> others, Snapshot cluster) {
+        return false;
+    }
 }

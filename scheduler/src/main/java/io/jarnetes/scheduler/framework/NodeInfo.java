@@ -28,8 +28,8 @@ public record NodeInfo(
         boolean cordoned,
         List<Taint> taints,
         Map<String, Long> images,
-        List<PodInfo> pods,
-        List<PodInfo> withAffinity,
+        PodList pods,
+        PodList withAffinity,
         Map<String, Integer> byController,
         Resources requested,
         Resources assumed) {
@@ -57,8 +57,8 @@ public record NodeInfo(
                 node.unschedulable(),
                 node.taints(),
                 images(node),
-                List.copyOf(pods),
-                List.copyOf(choosy),
+                PodList.copyOf(pods),
+                PodList.copyOf(choosy),
                 Map.copyOf(siblings),
                 requested,
                 assumed);
@@ -90,23 +90,17 @@ public record NodeInfo(
                 cordoned,
                 taints,
                 images,
-                plus(pods, pod),
-                pod.affinity().isEmpty() ? withAffinity : plus(withAffinity, pod),
+                pods.plus(pod),
+                pod.affinity().isEmpty() ? withAffinity : withAffinity.plus(pod),
                 siblings(pod, 1),
                 requested.plus(pod.requests()),
                 assumed.plus(pod.assumed()));
     }
 
-    public NodeInfo without(String podUid) {
-        for (PodInfo pod : pods) {
-            if (pod.uid().equals(podUid)) {
-                return without(pod);
-            }
-        }
-        return this;
-    }
-
-    private NodeInfo without(PodInfo pod) {
+    /**
+     * @param pod one of {@link #pods}
+     */
+    public NodeInfo without(PodInfo pod) {
         return new NodeInfo(
                 node,
                 labels,
@@ -114,28 +108,11 @@ public record NodeInfo(
                 cordoned,
                 taints,
                 images,
-                minus(pods, pod),
-                pod.affinity().isEmpty() ? withAffinity : minus(withAffinity, pod),
+                pods.minus(pod),
+                pod.affinity().isEmpty() ? withAffinity : withAffinity.minus(pod),
                 siblings(pod, -1),
                 requested.minus(pod.requests()),
                 assumed.minus(pod.assumed()));
-    }
-
-    private static List<PodInfo> plus(List<PodInfo> pods, PodInfo pod) {
-        List<PodInfo> more = new ArrayList<>(pods.size() + 1);
-        more.addAll(pods);
-        more.add(pod);
-        return Collections.unmodifiableList(more);
-    }
-
-    private static List<PodInfo> minus(List<PodInfo> pods, PodInfo pod) {
-        List<PodInfo> fewer = new ArrayList<>(pods.size());
-        for (PodInfo other : pods) {
-            if (!other.uid().equals(pod.uid())) {
-                fewer.add(other);
-            }
-        }
-        return Collections.unmodifiableList(fewer);
     }
 
     private Map<String, Integer> siblings(PodInfo pod, int change) {

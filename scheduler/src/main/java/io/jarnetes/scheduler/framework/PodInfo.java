@@ -5,7 +5,6 @@ import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.OwnerReference;
 import io.jarnetes.kubemodel.Toleration;
 import io.jarnetes.kubemodel.objects.Pod;
-import io.jarnetes.kubemodel.parts.Container;
 import io.jarnetes.kubemodel.parts.PodVolume;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,9 +36,6 @@ public record PodInfo(
         boolean leaving,
         int priority) {
 
-    private static final Resources ASSUMED =
-            new Resources(Map.of(Resources.CPU, 100L, Resources.MEMORY, 200L * 1024 * 1024));
-
     /**
      * A claim that a pod mounts.
      *
@@ -50,39 +46,20 @@ public record PodInfo(
     public static PodInfo of(KubeObject object) {
         Pod pod = new Pod(object);
         OwnerReference controller = pod.controller();
-        Resources requests = Resources.requested(pod, Resources.NONE);
+        PodRequests requests = new PodRequests(pod);
         return new PodInfo(
                 pod,
                 pod.uid(),
-                requests,
-                assumed(pod, requests),
-                HostPort.allOf(pod.spec()),
+                requests.actual(),
+                requests.assumed(),
+                List.copyOf(HostPort.allOf(pod.spec())),
                 mounts(pod),
-                pod.tolerations(),
-                pod.labels(),
+                List.copyOf(pod.tolerations()),
+                Map.copyOf(pod.labels()),
                 PodTerm.Affinity.of(pod),
                 controller == null ? "" : controller.uid(),
                 pod.deleting(),
                 pod.priority());
-    }
-
-    /** A pod with requests of its own gets defaults only for what it doesn't request at all. */
-    private static Resources assumed(Pod pod, Resources requests) {
-        if (needNoDefaults(pod.containers()) && needNoDefaults(pod.initContainers())) {
-            return requests;
-        }
-        Resources assumed = Resources.requested(pod, ASSUMED);
-        return pod.requests().isEmpty() ? assumed : requests.or(assumed);
-    }
-
-    private static boolean needNoDefaults(List<Container> containers) {
-        for (Container container : containers) {
-            if (!container.requests().has(Resources.CPU)
-                    || !container.requests().has(Resources.MEMORY)) {
-                return false;
-            }
-        }
-        return true;
     }
 
     private static List<Mount> mounts(Pod pod) {

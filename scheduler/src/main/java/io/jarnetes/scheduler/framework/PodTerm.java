@@ -6,6 +6,7 @@ import io.jarnetes.kubemodel.parts.PodAffinityTerm;
 import io.jarnetes.kubemodel.parts.WeightedPodAffinityTerm;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,9 @@ public record PodTerm(
         List<String> namespaces,
         @Nullable LabelSelector namespaceSelector,
         int weight) {
+
+    /** The scope of terms that aren't limited to a single namespace. */
+    public static final String ANY_NAMESPACE = "*";
 
     /** All affinity terms of a pod. */
     public record Affinity(
@@ -44,6 +48,19 @@ public record PodTerm(
 
         public boolean isEmpty() {
             return equals(NONE);
+        }
+
+        /** The one namespace in which all terms select pods, or {@link PodTerm#ANY_NAMESPACE}. */
+        public String scope() {
+            return Stream.of(
+                            requiredAffinity,
+                            requiredAntiAffinity,
+                            preferredAffinity,
+                            preferredAntiAffinity)
+                    .flatMap(List::stream)
+                    .map(PodTerm::scope)
+                    .reduce((one, other) -> one.equals(other) ? one : ANY_NAMESPACE)
+                    .orElse(ANY_NAMESPACE);
         }
     }
 
@@ -78,5 +95,11 @@ public record PodTerm(
                                         cluster.namespaceLabels()
                                                 .getOrDefault(pod.namespace(), Map.of()));
         return here && selector.matches(pod.labels());
+    }
+
+    private String scope() {
+        return namespaceSelector == null && namespaces.size() == 1
+                ? namespaces.getFirst()
+                : ANY_NAMESPACE;
     }
 }

@@ -130,7 +130,12 @@ public record Profile(
             for (PodInfo other : before) {
                 full = full.with(other);
             }
-            Refusal refusal = verdict(prepare(pod, cluster.with(full)), full);
+            Refusal refusal =
+                    verdict(
+                            dependsOn(pod, before, cluster)
+                                    ? prepare(pod, cluster.with(full))
+                                    : prepared,
+                            full);
             if (refusal != null) {
                 return refusal;
             }
@@ -150,9 +155,27 @@ public record Profile(
 
     /** Whether a pod fits a changed node, in a cluster that is otherwise the same. */
     public Verdict fits(PodInfo pod, NodeInfo node, Snapshot cluster) {
-        Snapshot changed = cluster.with(node);
-        Refusal refusal = verdict(pod, node, changed, prepare(pod, changed));
+        return fits(pod, node, cluster, prepare(pod, cluster.with(node)));
+    }
+
+    private Verdict fits(PodInfo pod, NodeInfo node, Snapshot cluster, List<Prepared> prepared) {
+        Refusal refusal = verdict(pod, node, cluster, prepared);
         return refusal == null ? Verdict.FITS : refusal.verdict();
+    }
+
+    /** As {@link #fits}, for many checks of a node that has lost some of these pods. */
+    public FilterPlugin.NodeFilter afterEvicting(
+            List<PodInfo> victims, PodInfo pod, Snapshot cluster) {
+        if (dependsOn(pod, victims, cluster)) {
+            return node -> fits(pod, node, cluster);
+        }
+        List<Prepared> prepared = prepare(pod, cluster);
+        return node -> fits(pod, node, cluster, prepared);
+    }
+
+    /** Preparing reads all nodes, so it is repeated only for pods that make a difference. */
+    private boolean dependsOn(PodInfo pod, List<PodInfo> others, Snapshot cluster) {
+        return filters.stream().anyMatch(plugin -> plugin.dependsOn(pod, others, cluster));
     }
 
     /**

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +41,19 @@ record InterPodAffinity(int hardWeight, boolean ignorePreferred)
     }
 
     @Override
+    public boolean dependsOn(PodInfo pod, List<PodInfo> others, Snapshot cluster) {
+        return others.stream()
+                .anyMatch(other ->
+                        selects(pod.affinity().requiredAffinity(), other, cluster)
+                                || selects(pod.affinity().requiredAntiAffinity(), other, cluster)
+                                || selects(other.affinity().requiredAntiAffinity(), pod, cluster));
+    }
+
+    private static boolean selects(List<PodTerm> terms, PodInfo pod, Snapshot cluster) {
+        return terms.stream().anyMatch(term -> term.matches(pod, cluster));
+    }
+
+    @Override
     public @Nullable NodeFilter prepare(PodInfo pod, Snapshot cluster) {
         List<PodTerm> affinity = pod.affinity().requiredAffinity();
         List<PodTerm> anti = pod.affinity().requiredAntiAffinity();
@@ -50,8 +64,9 @@ record InterPodAffinity(int hardWeight, boolean ignorePreferred)
         Set<Domain> near = new HashSet<>();
         Set<Domain> far = new HashSet<>();
         boolean asks = !affinity.isEmpty() || !anti.isEmpty();
+        String scope = pod.affinity().scope();
         for (NodeInfo node : cluster.nodes()) {
-            for (PodInfo other : asks ? node.pods() : List.<PodInfo>of()) {
+            for (PodInfo other : asks ? node.pods().in(scope) : List.<PodInfo>of()) {
                 if (!affinity.isEmpty()
                         && affinity.stream().allMatch(term -> term.matches(other, cluster))) {
                     affinity.forEach(term -> addDomain(near, node, term));
@@ -81,7 +96,7 @@ record InterPodAffinity(int hardWeight, boolean ignorePreferred)
     private static Set<Domain> forbiddenByOthers(PodInfo pod, Snapshot cluster) {
         Set<Domain> forbidden = new HashSet<>();
         for (NodeInfo node : cluster.nodes()) {
-            for (PodInfo other : node.withAffinity()) {
+            for (PodInfo other : node.withAffinity().selectingIn(pod.namespace())) {
                 for (PodTerm term : other.affinity().requiredAntiAffinity()) {
                     if (term.matches(pod, cluster)) {
                         addDomain(forbidden, node, term);
@@ -111,12 +126,13 @@ record InterPodAffinity(int hardWeight, boolean ignorePreferred)
     }
 
     private static boolean touches(NodeInfo node, Set<Domain> domains) {
-        for (Domain domain : domains) {
-            if (domain.value().equals(node.labels().get(domain.key()))) {
-                return true;
-            }
-        }
-        return false;
+        return !domains.isEmpty() && domainsOf(node).anyMatch(domains::contains);
+    }
+
+    /** A node has a few labels, while there may be as many domains as nodes. */
+    private static Stream<Domain> domainsOf(NodeInfo node) {
+        return node.labels().entrySet().stream()
+                .map(label -> new Domain(label.getKey(), label.getValue()));
     }
 
     @Override
@@ -130,12 +146,10 @@ record InterPodAffinity(int hardWeight, boolean ignorePreferred)
         }
         long[] raw = new long[nodes.size()];
         for (int i = 0; i < raw.length; i++) {
-            for (Map.Entry<Domain, Long> entry : weights.entrySet()) {
-                Domain domain = entry.getKey();
-                if (domain.value().equals(nodes.get(i).labels().get(domain.key()))) {
-                    raw[i] += entry.getValue();
-                }
-            }
+            raw[i] =
+                    domainsOf(nodes.get(i))
+                            .mapToLong(domain -> weights.getOrDefault(domain, 0L))
+                            .sum();
         }
         return stretched(raw);
     }
@@ -144,12 +158,15 @@ record InterPodAffinity(int hardWeight, boolean ignorePreferred)
         List<PodTerm> wanted = pod.affinity().preferredAffinity();
         List<PodTerm> unwanted = pod.affinity().preferredAntiAffinity();
         boolean asks = !wanted.isEmpty() || !unwanted.isEmpty();
+        String scope = pod.affinity().scope();
         Map<Domain, Long> weights = new HashMap<>();
         for (NodeInfo node : cluster.nodes()) {
-            for (PodInfo other : asks ? node.pods() : node.withAffinity()) {
-                PodTerm.Affinity own = other.affinity();
+            for (PodInfo other : asks ? node.pods().in(scope) : List.<PodInfo>of()) {
                 add(weights, node, wanted, other, cluster, 1);
                 add(weights, node, unwanted, other, cluster, -1);
+            }
+            for (PodInfo other : node.withAffinity().selectingIn(pod.namespace())) {
+                PodTerm.Affinity own = other.affinity();
                 add(weights, node, own.preferredAffinity(), pod, cluster, 1);
                 add(weights, node, own.preferredAntiAffinity(), pod, cluster, -1);
                 for (PodTerm term : own.requiredAffinity()) {

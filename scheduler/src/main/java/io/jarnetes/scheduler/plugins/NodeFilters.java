@@ -123,8 +123,8 @@ final class NodeFilters {
                 all.add(Map.entry(name, requests.get(name)));
             }
         }
-        requests.amounts().entrySet().stream()
-                .filter(entry -> entry.getValue() > 0 && !first.contains(entry.getKey()))
+        requests.others().entrySet().stream()
+                .filter(entry -> entry.getValue() > 0)
                 .sorted(Map.Entry.comparingByKey())
                 .forEach(all::add);
         return all;

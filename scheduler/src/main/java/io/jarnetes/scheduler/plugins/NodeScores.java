@@ -1,5 +1,6 @@
 package io.jarnetes.scheduler.plugins;
 
+import io.jarnetes.kubemodel.Taint;
 import io.jarnetes.kubemodel.Toleration;
 import io.jarnetes.kubemodel.parts.Container;
 import io.jarnetes.scheduler.framework.NodeInfo;
@@ -56,10 +57,14 @@ final class NodeScores {
 
         @Override
         public long one(PodInfo pod, NodeInfo node, Snapshot cluster) {
-            return node.taints().stream()
-                    .filter(taint -> taint.effect().equals("PreferNoSchedule"))
-                    .filter(taint -> !Toleration.anyTolerates(pod.tolerations(), taint))
-                    .count();
+            long count = 0;
+            for (Taint taint : node.taints()) {
+                if (taint.effect().equals("PreferNoSchedule")
+                        && !Toleration.anyTolerates(pod.tolerations(), taint)) {
+                    count++;
+                }
+            }
+            return count;
         }
 
         @Override

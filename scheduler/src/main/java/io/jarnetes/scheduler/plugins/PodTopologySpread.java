@@ -13,6 +13,7 @@ import io.jarnetes.scheduler.framework.ScorePlugin;
 import io.jarnetes.scheduler.framework.Snapshot;
 import io.jarnetes.scheduler.framework.Verdict;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -81,14 +82,17 @@ record PodTopologySpread(PluginArguments.Spread defaults) implements FilterPlugi
         List<String> keys = spec.matchLabelKeys();
         Predicate<PodInfo> counted =
                 other ->
-                        other.namespace().equals(pod.namespace())
-                                && !other.leaving()
+                        !other.leaving()
                                 && selector.matches(other.labels())
                                 && sameLabels(pod, other, keys);
         // An empty selector matches the pod itself, but upstream counts no others for it.
         boolean empty =
                 selector.isEverything() && keys.stream().noneMatch(pod.labels()::containsKey);
-        return constraint(pod, spec, counted.test(pod), node -> empty ? 0 : count(counted, node));
+        return constraint(
+                pod,
+                spec,
+                counted.test(pod),
+                node -> empty ? 0 : count(counted, node.pods().in(pod.namespace())));
     }
 
     private static Constraint constraint(
@@ -142,9 +146,9 @@ record PodTopologySpread(PluginArguments.Spread defaults) implements FilterPlugi
         return counts;
     }
 
-    private static int count(Predicate<PodInfo> counted, NodeInfo node) {
+    private static int count(Predicate<PodInfo> counted, List<PodInfo> pods) {
         int count = 0;
-        for (PodInfo pod : node.pods()) {
+        for (PodInfo pod : pods) {
             if (counted.test(pod)) {
                 count++;
             }
@@ -153,16 +157,21 @@ record PodTopologySpread(PluginArguments.Spread defaults) implements FilterPlugi
     }
 
     @Override
+    public boolean dependsOn(PodInfo pod, List<PodInfo> others, Snapshot cluster) {
+        return !applicable(pod, "DoNotSchedule").isEmpty();
+    }
+
+    @Override
     public @Nullable NodeFilter prepare(PodInfo pod, Snapshot cluster) {
         List<Constraint> hard = applicable(pod, "DoNotSchedule");
         if (hard.isEmpty()) {
             return null;
         }
-        Map<Constraint, Map<String, Integer>> counts = new HashMap<>();
-        hard.forEach(one -> counts.put(one, domains(one, hard, cluster.nodes())));
+        List<NodeFilter> filters =
+                hard.stream().map(one -> filter(one, domains(one, hard, cluster.nodes()))).toList();
         return node -> {
-            for (Constraint constraint : hard) {
-                Verdict verdict = test(constraint, counts.getOrDefault(constraint, Map.of()), node);
+            for (NodeFilter filter : filters) {
+                Verdict verdict = filter.test(node);
                 if (!verdict.fits()) {
                     return verdict;
                 }
@@ -171,18 +180,20 @@ record PodTopologySpread(PluginArguments.Spread defaults) implements FilterPlugi
         };
     }
 
-    private static Verdict test(Constraint constraint, Map<String, Integer> counts, NodeInfo node) {
-        String domain = node.labels().get(constraint.key());
-        if (domain == null) {
-            return NO_LABEL;
-        }
-        int least = counts.values().stream().mapToInt(Integer::intValue).min().orElse(0);
+    private static NodeFilter filter(Constraint constraint, Map<String, Integer> counts) {
         // The API defines the least count as 0 while there are fewer domains than minDomains.
-        if (counts.size() < constraint.minDomains()) {
-            least = 0;
-        }
-        int here = counts.getOrDefault(domain, 0) + (constraint.selfMatch() ? 1 : 0);
-        return here - least > constraint.maxSkew() ? REFUSED : Verdict.FITS;
+        int least =
+                counts.size() < constraint.minDomains()
+                        ? 0
+                        : counts.values().stream().mapToInt(Integer::intValue).min().orElse(0);
+        return node -> {
+            String domain = node.labels().get(constraint.key());
+            if (domain == null) {
+                return NO_LABEL;
+            }
+            int here = counts.getOrDefault(domain, 0) + (constraint.selfMatch() ? 1 : 0);
+            return here - least > constraint.maxSkew() ? REFUSED : Verdict.FITS;
+        };
     }
 
     @Override
@@ -193,10 +204,10 @@ record PodTopologySpread(PluginArguments.Spread defaults) implements FilterPlugi
             return null;
         }
         double[] raw = new double[nodes.size()];
-        Set<Integer> ignored = new HashSet<>();
+        BitSet ignored = new BitSet();
         for (int i = 0; i < raw.length; i++) {
             if (!lenient && !labelled(nodes.get(i), soft)) {
-                ignored.add(i);
+                ignored.set(i);
             }
         }
         for (Constraint constraint : soft) {
@@ -214,11 +225,10 @@ record PodTopologySpread(PluginArguments.Spread defaults) implements FilterPlugi
         return true;
     }
 
-    private static int countDomains(
-            Constraint constraint, List<NodeInfo> nodes, Set<Integer> ignored) {
+    private static int countDomains(Constraint constraint, List<NodeInfo> nodes, BitSet ignored) {
         Set<String> domains = new HashSet<>();
         for (int i = 0; i < nodes.size(); i++) {
-            if (!ignored.contains(i)) {
+            if (!ignored.get(i)) {
                 domains.add(nodes.get(i).labels().getOrDefault(constraint.key(), ""));
             }
         }
@@ -227,7 +237,7 @@ record PodTopologySpread(PluginArguments.Spread defaults) implements FilterPlugi
 
     private static void add(
             double[] raw,
-            Set<Integer> ignored,
+            BitSet ignored,
             Constraint constraint,
             List<Constraint> all,
             List<NodeInfo> nodes,
@@ -240,12 +250,15 @@ record PodTopologySpread(PluginArguments.Spread defaults) implements FilterPlugi
         }
         Map<String, Integer> counts =
                 byHost ? Map.of() : domains(constraint, lenient ? List.of() : all, cluster.nodes());
-        int size = byHost ? raw.length - ignored.size() : countDomains(constraint, nodes, ignored);
+        int size =
+                byHost
+                        ? raw.length - ignored.cardinality()
+                        : countDomains(constraint, nodes, ignored);
         double weight = Math.log(size + 2);
         for (int i = 0; i < raw.length; i++) {
             NodeInfo node = nodes.get(i);
             String domain = node.labels().get(constraint.key());
-            if (domain == null || ignored.contains(i)) {
+            if (domain == null || ignored.get(i)) {
                 continue;
             }
             int count =
@@ -256,18 +269,18 @@ record PodTopologySpread(PluginArguments.Spread defaults) implements FilterPlugi
     }
 
     /** Turns numbers of pods into scores, so that few pods score high. */
-    private static long[] inverted(double[] raw, Set<Integer> ignored) {
+    private static long[] inverted(double[] raw, BitSet ignored) {
         long most = 0;
         long least = Long.MAX_VALUE;
         for (int i = 0; i < raw.length; i++) {
-            if (!ignored.contains(i)) {
+            if (!ignored.get(i)) {
                 most = Math.max(most, Math.round(raw[i]));
                 least = Math.min(least, Math.round(raw[i]));
             }
         }
         long[] scores = new long[raw.length];
         for (int i = 0; i < raw.length; i++) {
-            if (ignored.contains(i)) {
+            if (ignored.get(i)) {
                 continue;
             }
             scores[i] =

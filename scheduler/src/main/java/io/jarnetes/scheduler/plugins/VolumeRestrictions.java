@@ -56,6 +56,12 @@ final class VolumeRestrictions implements FilterPlugin {
     }
 
     @Override
+    public boolean dependsOn(PodInfo pod, List<PodInfo> others, Snapshot cluster) {
+        return !pod.mounts().isEmpty()
+                && others.stream().anyMatch(other -> !other.mounts().isEmpty());
+    }
+
+    @Override
     public @Nullable NodeFilter prepare(PodInfo pod, Snapshot cluster) {
         List<Disk> disks = disks(pod);
         boolean taken = !pod.mounts().isEmpty() && claimInUse(pod, cluster);

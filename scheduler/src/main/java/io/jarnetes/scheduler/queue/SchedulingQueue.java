@@ -5,8 +5,11 @@ import io.jarnetes.scheduler.framework.PodInfo;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -61,10 +64,11 @@ public final class SchedulingQueue implements Activity {
                     Comparator.comparingLong(SchedulingQueue::window)
                             .thenComparing(Waiting::queued, ORDER));
 
-    private final Map<String, QueuedPod> unschedulable = new HashMap<>();
+    /** Linked, so that walking it is cheap again after many pods have left. */
+    private final Map<String, QueuedPod> unschedulable = new LinkedHashMap<>();
 
-    /** How many of the unschedulable pods each plugin refused. */
-    private final Map<String, Integer> refusals = new HashMap<>();
+    /** The UIDs of the unschedulable pods that each plugin refused. */
+    private final Map<String, Set<String>> refusals = new HashMap<>();
 
     private final Map<String, Attempt> inFlight = new HashMap<>();
     private long moves;
@@ -140,16 +144,20 @@ public final class SchedulingQueue implements Activity {
                 != null;
     }
 
+    private Set<String> refusedBy(String plugin) {
+        return refusals.computeIfAbsent(plugin, _ -> new LinkedHashSet<>());
+    }
+
     private void addUnschedulable(QueuedPod queued) {
         unschedulable.put(queued.uid(), queued);
-        queued.refusedBy().forEach(plugin -> refusals.merge(plugin, 1, Integer::sum));
+        queued.refusedBy().forEach(plugin -> refusedBy(plugin).add(queued.uid()));
     }
 
     private @Nullable QueuedPod removeUnschedulable(String uid) {
         QueuedPod queued = unschedulable.remove(uid);
         if (queued != null) {
             for (String plugin : queued.refusedBy()) {
-                refusals.computeIfPresent(plugin, (p, count) -> count == 1 ? null : count - 1);
+                refusedBy(plugin).remove(uid);
             }
         }
         return queued;
@@ -366,16 +374,17 @@ public final class SchedulingQueue implements Activity {
     }
 
     /**
-     * Reports a change that may help pods refused by one of these plugins. If there are none, this
-     * costs nothing, however many others wait.
+     * Reports a change that may help pods refused by one of these plugins. The cost doesn't depend
+     * on how many others wait.
      */
     public void moveRefusedBy(Set<String> plugins) {
         lock.lock();
         try {
-            if (plugins.stream().anyMatch(refusals::containsKey)) {
-                move(queued -> queued.refusedBy().stream().anyMatch(plugins::contains));
-            } else {
-                moves++;
+            moves++;
+            for (String plugin : plugins) {
+                for (String uid : List.copyOf(refusedBy(plugin))) {
+                    retry(Objects.requireNonNull(removeUnschedulable(uid)), false);
+                }
             }
         } finally {
             lock.unlock();

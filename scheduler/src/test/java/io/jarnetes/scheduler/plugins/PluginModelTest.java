@@ -99,4 +99,22 @@ class PluginModelTest {
                 .hasSize(7)
                 .allSatisfy((plugin, times) -> assertThat(times).isPositive());
     }
+
+    @Test
+    void filtersThatAreReusedAfterEvictionsAgreeWithNewOnes() {
+        Profile profile = DefaultPlugins.profile();
+        for (long seed = 0; seed < CLUSTERS; seed++) {
+            RandomCluster source = new RandomCluster(seed);
+            Snapshot cluster = source.cluster();
+            PodInfo pod = source.pod("new");
+            for (NodeInfo node : cluster.nodes()) {
+                for (PodInfo victim : node.pods()) {
+                    NodeInfo left = node.without(victim);
+                    assertThat(profile.afterEvicting(List.of(victim), pod, cluster).test(left))
+                            .as("seed %d: without %s", seed, victim.pod())
+                            .isEqualTo(profile.fits(pod, left, cluster));
+                }
+            }
+        }
+    }
 }
