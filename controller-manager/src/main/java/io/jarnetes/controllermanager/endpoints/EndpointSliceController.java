@@ -16,6 +16,7 @@ import io.jarnetes.kubemodel.objects.networking.Service;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the EndpointSlices of Services that have a selector. */
@@ -43,7 +44,7 @@ public final class EndpointSliceController {
         this.nodes = context.informer(Resource.NODES);
         this.keyed =
                 new Keyed(context, "endpoint_slice", Tunable.ENDPOINT_SLICE_SYNCS, this::reconcile);
-        this.slices = new ManagedSlices(context, ACCOUNT, Slices.MANAGER, keyed::add);
+        this.slices = new ManagedSlices(context, ACCOUNT, Slices.MANAGER, keyed::addPaced);
         this.most = context.settings().get(Tunable.ENDPOINTS_PER_SLICE);
         Duration batch = context.settings().get(Tunable.ENDPOINT_SLICE_BATCH);
         ServiceWatch.follow(services, pods, key -> keyed.addPaced(key, batch));
@@ -102,7 +103,7 @@ public final class EndpointSliceController {
                 service.publishNotReadyAddresses()
                         ? List.of()
                         : placed.stream().filter(each -> nodes.get(each.node()).isEmpty()).toList();
-        placed.removeAll(lost);
+        placed.removeAll(Set.copyOf(lost));
         Hints hints = new Hints(service, () -> Node.all(nodes.list()));
         try {
             slices.write(

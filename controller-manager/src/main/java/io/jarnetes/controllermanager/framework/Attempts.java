@@ -18,6 +18,11 @@ public final class Attempts {
         }
     }
 
+    /** Whether the server is full, so that further creations would be refused too. */
+    public boolean forbiddenForNow() {
+        return failure != null && failure.forbiddenForNow();
+    }
+
     /**
      * @throws ApiException the first failure, so that the key is tried again
      */

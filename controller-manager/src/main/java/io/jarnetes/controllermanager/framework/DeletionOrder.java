@@ -5,12 +5,14 @@ import io.jarnetes.kubemodel.parts.Container;
 import io.jarnetes.kubemodel.parts.ContainerStatus;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.ToLongFunction;
+import java.util.function.Function;
 
 /**
  * Chooses the pods to delete when a controller has too many. These go first: unassigned before
@@ -22,6 +24,13 @@ import java.util.function.ToLongFunction;
 public final class DeletionOrder {
 
     private static final String COST = "controller.kubernetes.io/pod-deletion-cost";
+
+    /** What pods are compared by, read once for each pod. In every field, lower values go first. */
+    private record Rank(Pod pod, long[] fields) {}
+
+    private static final Comparator<Rank> ORDER =
+            Comparator.comparing(Rank::fields, Arrays::compare)
+                    .thenComparing(rank -> rank.pod().uid());
 
     private DeletionOrder() {}
 
@@ -41,43 +50,51 @@ public final class DeletionOrder {
         for (Pod pod : related) {
             onNode.merge(pod.nodeName(), 1, Integer::sum);
         }
-        return candidates.stream().sorted(order(onNode, now)).limit(count).toList();
+        return first(
+                count,
+                candidates,
+                pod ->
+                        new long[] {
+                            progress(pod),
+                            cost(pod),
+                            -onNode.getOrDefault(pod.nodeName(), 0),
+                            magnitude(pod.readySince().orElse(now), now),
+                            -restarts(pod),
+                            -sidecarRestarts(pod),
+                            magnitude(pod.creationTimestamp(), now)
+                        });
     }
 
     /** The pods to delete by the simpler order of Jobs: exact ages, and neither costs nor nodes. */
     public static List<Pod> youngest(List<Pod> candidates, int count) {
-        Comparator<Pod> order =
-                byProgress()
-                        .thenComparing(
-                                pod -> pod.readySince().orElse(Instant.MAX),
-                                Comparator.reverseOrder())
-                        .thenComparing(byRestarts())
-                        .thenComparing(Pod::creationTimestamp, Comparator.reverseOrder())
-                        .thenComparing(Pod::uid);
-        return candidates.stream().sorted(order).limit(count).toList();
+        return first(
+                count,
+                candidates,
+                pod ->
+                        new long[] {
+                            progress(pod),
+                            -pod.readySince().orElse(Instant.MAX).getEpochSecond(),
+                            -restarts(pod),
+                            -sidecarRestarts(pod),
+                            -pod.creationTimestamp().getEpochSecond()
+                        });
     }
 
-    private static Comparator<Pod> byProgress() {
-        return Comparator.comparing(Pod::bound)
-                .thenComparingInt(DeletionOrder::phase)
-                .thenComparing(Pod::ready);
+    /** A step deletes a few hundred out of perhaps 100,000 pods, so only those are sorted. */
+    private static List<Pod> first(int count, List<Pod> pods, Function<Pod, long[]> fields) {
+        PriorityQueue<Rank> chosen = new PriorityQueue<>(ORDER.reversed());
+        for (Pod pod : pods) {
+            chosen.add(new Rank(pod, fields.apply(pod)));
+            if (chosen.size() > count) {
+                chosen.remove();
+            }
+        }
+        return chosen.stream().sorted(ORDER).map(Rank::pod).toList();
     }
 
-    private static Comparator<Pod> byRestarts() {
-        return Comparator.comparingInt(DeletionOrder::restarts)
-                .thenComparingInt(DeletionOrder::sidecarRestarts)
-                .reversed();
-    }
-
-    private static Comparator<Pod> order(Map<String, Integer> onNode, Instant now) {
-        ToLongFunction<Pod> readyFor = pod -> magnitude(pod.readySince().orElse(now), now);
-        return byProgress()
-                .thenComparingLong(DeletionOrder::cost)
-                .thenComparingInt(pod -> -onNode.getOrDefault(pod.nodeName(), 0))
-                .thenComparingLong(readyFor)
-                .thenComparing(byRestarts())
-                .thenComparingLong(pod -> magnitude(pod.creationTimestamp(), now))
-                .thenComparing(Pod::uid);
+    /** One digit each for having a node, the phase, and readiness. */
+    private static int progress(Pod pod) {
+        return (pod.bound() ? 100 : 0) + 10 * phase(pod) + (pod.ready() ? 1 : 0);
     }
 
     private static int phase(Pod pod) {

@@ -36,9 +36,32 @@ public final class Keyed implements Controller {
         this(context, name, context.settings().get(workers), reconcile);
     }
 
-    /** Reconciles an object's own key whenever the object changes. */
+    /**
+     * Reconciles an object's own key whenever the object changes. A new status waits for more
+     * changes: it is mostly our own write, which would start the next reconcile at once.
+     */
     public Keyed watch(Informer informer) {
-        informer.handle(Informer.Handler.of(object -> loop.add(object.key())));
+        informer.handle(
+                new Informer.Handler() {
+                    @Override
+                    public void added(KubeObject object) {
+                        add(object.key());
+                    }
+
+                    @Override
+                    public void updated(KubeObject before, KubeObject after) {
+                        if (before.generation() == after.generation()) {
+                            addPaced(after.key());
+                        } else {
+                            add(after.key());
+                        }
+                    }
+
+                    @Override
+                    public void deleted(KubeObject object) {
+                        add(object.key());
+                    }
+                });
         return this;
     }
 

@@ -24,6 +24,8 @@ public final class OwnWrites {
 
     private final Informer informer;
     private final Clock clock;
+
+    /** A list is only touched inside the atomic operations of the map. */
     private final Map<String, List<Write>> writes = new ConcurrentHashMap<>();
 
     /**
@@ -54,7 +56,7 @@ public final class OwnWrites {
         writes.compute(
                 key,
                 (k, before) -> {
-                    List<Write> all = before == null ? new ArrayList<>() : new ArrayList<>(before);
+                    List<Write> all = before == null ? new ArrayList<>() : before;
                     all.add(write);
                     return all;
                 });
@@ -67,8 +69,7 @@ public final class OwnWrites {
     public boolean settled(String key) {
         return writes.computeIfPresent(
                         key,
-                        (k, before) -> {
-                            List<Write> open = new ArrayList<>(before);
+                        (k, open) -> {
                             open.removeIf(this::shown);
                             return open.isEmpty() ? null : open;
                         })

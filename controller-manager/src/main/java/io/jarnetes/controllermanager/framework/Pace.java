@@ -13,7 +13,11 @@ public final class Pace {
 
     private static final int FEW = 50;
     private static final Duration FOR_EACH = Duration.ofNanos(200_000);
-    private static final Duration LONGEST = Duration.ofMillis(500);
+
+    /**
+     * Beyond this pause, it grows twenty times more slowly, so that large sets still make progress.
+     */
+    private static final Duration LONG = Duration.ofMillis(500);
 
     private final Map<String, Integer> sizes = new ConcurrentHashMap<>();
 
@@ -30,6 +34,6 @@ public final class Pace {
 
     public Duration pause(String key) {
         Duration pause = FOR_EACH.multipliedBy(sizes.getOrDefault(key, 0));
-        return pause.compareTo(LONGEST) < 0 ? pause : LONGEST;
+        return pause.compareTo(LONG) < 0 ? pause : LONG.plus(pause.minus(LONG).dividedBy(20));
     }
 }

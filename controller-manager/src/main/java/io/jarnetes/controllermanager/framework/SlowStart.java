@@ -1,9 +1,9 @@
 package io.jarnetes.controllermanager.framework;
 
 import io.jarnetes.kubeclient.ApiException;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SlowStart {
 
+    /** A client sends only 16 requests at a time, and a Job may have 100,000 pods to delete. */
+    static final int MAX_THREADS = 32;
+
     private SlowStart() {}
 
     /**
@@ -21,52 +24,41 @@ public final class SlowStart {
     public static void run(int count, Runnable action) {
         int left = count;
         for (int batch = Math.min(1, left); batch > 0; batch = Math.min(2 * batch, left)) {
-            List<ApiException> failures = batch(batch, action);
-            if (!failures.isEmpty()) {
-                throw failures.getFirst();
+            if (batch == 1) {
+                action.run();
+            } else {
+                all(Collections.nCopies(batch, action));
             }
             left -= batch;
         }
     }
 
     /**
-     * Runs all tasks at once, and waits for them.
+     * Runs all tasks in parallel, and waits for them. Any other exception comes before an {@link
+     * ApiException}.
      *
      * @throws ApiException the first failure
      */
     public static void all(List<Runnable> tasks) {
-        List<ApiException> failures = batch(tasks);
-        if (!failures.isEmpty()) {
-            throw failures.getFirst();
-        }
-    }
-
-    /**
-     * Runs the tasks in parallel. Rethrows any exception that isn't an {@link ApiException}.
-     *
-     * @return the {@link ApiException}s of the tasks that failed
-     */
-    private static List<ApiException> batch(List<Runnable> tasks) {
-        List<ApiException> failures = new ArrayList<>();
+        AtomicReference<@Nullable ApiException> failure = new AtomicReference<>();
         AtomicReference<@Nullable Throwable> unexpected = new AtomicReference<>();
-        CountDownLatch done = new CountDownLatch(tasks.size());
+        Semaphore threads = new Semaphore(MAX_THREADS);
         for (Runnable task : tasks) {
+            await(threads, 1);
             Thread.ofVirtual()
                     .start(() -> {
                         try {
                             task.run();
                         } catch (ApiException e) {
-                            synchronized (failures) {
-                                failures.add(e);
-                            }
+                            failure.compareAndSet(null, e);
                         } catch (RuntimeException | Error e) {
                             unexpected.compareAndSet(null, e);
                         } finally {
-                            done.countDown();
+                            threads.release();
                         }
                     });
         }
-        await(done);
+        await(threads, MAX_THREADS);
         switch (unexpected.get()) {
             case RuntimeException e -> throw e;
             case Error e -> throw e;
@@ -74,31 +66,15 @@ public final class SlowStart {
                 // No task failed with anything but an ApiException.
             }
         }
-        synchronized (failures) {
-            return List.copyOf(failures);
+        ApiException first = failure.get();
+        if (first != null) {
+            throw first;
         }
     }
 
-    private static List<ApiException> batch(int size, Runnable action) {
-        if (size == 1) {
-            ApiException failure = one(action);
-            return failure == null ? List.of() : List.of(failure);
-        }
-        return batch(java.util.Collections.nCopies(size, action));
-    }
-
-    private static @Nullable ApiException one(Runnable action) {
+    private static void await(Semaphore threads, int count) {
         try {
-            action.run();
-            return null;
-        } catch (ApiException e) {
-            return e;
-        }
-    }
-
-    private static void await(CountDownLatch done) {
-        try {
-            done.await();
+            threads.acquire(count);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new io.jarnetes.kubeclient.StoppedException();

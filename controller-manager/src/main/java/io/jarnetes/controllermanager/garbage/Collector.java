@@ -217,7 +217,7 @@ final class Collector {
         }
         Graph.Work work = Graph.Work.none();
         blocking.stream()
-                .filter(dependent -> !dependent.waiting())
+                .filter(dependent -> !dependent.beingDeleted())
                 .forEach(dependent -> work.check().add(dependent.uid()));
         enqueue.accept(work);
     }

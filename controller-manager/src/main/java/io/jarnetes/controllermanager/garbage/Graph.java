@@ -24,6 +24,11 @@ final class Graph {
     static final String FOREGROUND = "foregroundDeletion";
 
     /**
+     * Checking an owner reads all its dependents, so with more it isn't done for each that goes.
+     */
+    static final int FEW_DEPENDENTS = 500;
+
+    /**
      * One object.
      *
      * @param virtual known from an owner reference only
@@ -73,7 +78,8 @@ final class Graph {
      * The work that follows from a change.
      *
      * @param check UIDs that may have to be deleted, or that wait for dependents
-     * @param checkLater the same, but after a delay: virtual nodes whose references may be wrong
+     * @param checkLater the same, but after a delay: virtual nodes whose references may be wrong,
+     *     and owners that still wait for many dependents
      * @param orphan UIDs whose dependents are to be orphaned
      * @param misplaced invalid references, to be reported as events
      */
@@ -213,7 +219,8 @@ final class Graph {
                 unlink(owner.uid(), uid);
                 Node waiting = nodes.get(owner.uid());
                 if (waiting != null && waiting.waiting()) {
-                    work.check().add(owner.uid());
+                    int left = dependents.getOrDefault(owner.uid(), Set.of()).size();
+                    (left > FEW_DEPENDENTS ? work.checkLater() : work.check()).add(owner.uid());
                 }
             }
         }

@@ -72,7 +72,7 @@ public final class JobController implements Controller {
         this.writes = new OwnWrites(pods, context.monotonic());
         this.control = new PodControl(client, events, writes);
         this.claims = new Claims(client, Resource.JOBS, Resource.PODS, List.of(JobPods.FINALIZER));
-        this.keyed = new Keyed(context, "job", Tunable.JOB_SYNCS, this::reconcile);
+        this.keyed = new Keyed(context, "job", Tunable.JOB_SYNCS, this::reconcile).watch(jobs);
         this.orphans = new Keyed(context, "job_orphan_pod", 1, this::orphan);
         this.owned = OwnedPods.follow(jobs, pods, keyed::addPaced);
         jobs.handle(new JobHandler());
@@ -212,13 +212,11 @@ public final class JobController implements Controller {
     private final class JobHandler implements Informer.Handler {
 
         @Override
-        public void added(KubeObject job) {
-            keyed.add(job.key());
-        }
+        public void added(KubeObject job) {}
 
         @Override
         public void updated(KubeObject before, KubeObject after) {
-            keyed.add(after.key());
+
             if (new Job(after).finished()) {
                 orphaned(after);
             }
@@ -226,7 +224,7 @@ public final class JobController implements Controller {
 
         @Override
         public void deleted(KubeObject job) {
-            keyed.add(job.key());
+
             orphaned(job);
         }
 

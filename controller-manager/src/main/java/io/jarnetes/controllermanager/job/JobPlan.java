@@ -295,7 +295,7 @@ final class JobPlan {
         List<Pod> left = new ArrayList<>(active);
         if (indexes != null) {
             excess.addAll(indexes.superfluous());
-            left.removeAll(excess);
+            left.removeAll(Set.copyOf(excess));
         }
         if (excess.size() < least) {
             excess.addAll(DeletionOrder.youngest(left, least - excess.size()));

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** The pods of a Job, and the rules by which they count. */
 final class JobPods {
@@ -19,6 +20,7 @@ final class JobPods {
     static final String FINALIZER = "batch.kubernetes.io/job-tracking";
     static final String INDEX = "batch.kubernetes.io/job-completion-index";
     static final int NO_INDEX = -1;
+    private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
 
     private final Job job;
     private final List<Pod> all;
@@ -70,7 +72,7 @@ final class JobPods {
 
     static int index(Pod pod) {
         String text = pod.annotation(INDEX);
-        return text.matches("\\d{1,9}") ? Integer.parseInt(text) : NO_INDEX;
+        return NUMBER.matcher(text).matches() ? Integer.parseInt(text) : NO_INDEX;
     }
 
     /** Whether a pod counts for the Job; in an indexed Job, only pods with a valid index do. */
@@ -92,8 +94,9 @@ final class JobPods {
 
     /** Pods to be counted that the status doesn't list yet. */
     List<Pod> fresh(List<String> uncounted, Predicate<Pod> which) {
+        Set<String> listed = Set.copyOf(uncounted);
         return all.stream()
-                .filter(pod -> tracked(pod) && !uncounted.contains(pod.uid()) && valid(pod))
+                .filter(pod -> tracked(pod) && !listed.contains(pod.uid()) && valid(pod))
                 .filter(which)
                 .toList();
     }

@@ -31,14 +31,14 @@ final class Contents {
     }
 
     /**
-     * @param items the objects that still existed after the deletion
+     * @param items a page of the objects that still existed after the deletion
      */
     void left(Resource resource, List<KubeObject> items) {
         if (items.isEmpty()) {
             return;
         }
         // Upstream writes the resource, a dot and the group, even if the group is empty.
-        instances.put(resource.plural() + "." + resource.group(), items.size());
+        instances.merge(resource.plural() + "." + resource.group(), items.size(), Integer::sum);
         for (KubeObject item : items) {
             item.finalizers().forEach(finalizer -> finalizers.merge(finalizer, 1, Integer::sum));
         }

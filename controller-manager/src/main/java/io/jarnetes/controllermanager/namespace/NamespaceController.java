@@ -3,6 +3,7 @@ package io.jarnetes.controllermanager.namespace;
 import io.jarnetes.controllermanager.framework.Controller;
 import io.jarnetes.controllermanager.framework.ControllerContext;
 import io.jarnetes.controllermanager.framework.Keyed;
+import io.jarnetes.controllermanager.framework.ListPage;
 import io.jarnetes.controllermanager.framework.Tunable;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
@@ -129,13 +130,17 @@ public final class NamespaceController {
     private void empty(Resource resource, String namespace, Contents contents) {
         String path = resource.path(namespace);
         try {
-            List<KubeObject> items = items(resource, path);
-            if (items.isEmpty()) {
-                return;
+            boolean found = false;
+            for (ListPage page : ListPage.all(client, path, ApiClient.METADATA_LIST)) {
+                found |= !page.items().isEmpty();
+                if (!page.items().stream().allMatch(NamespaceController::inGracePeriod)) {
+                    deleteAll(path, page);
+                }
             }
-            deleteAll(path, items);
-            items = items(resource, path);
-            contents.left(resource, items);
+            if (found) {
+                ListPage.all(client, path, ApiClient.METADATA_LIST)
+                        .forEach(page -> contents.left(resource, page.items()));
+            }
         } catch (ApiException e) {
             // The resource has gone meanwhile, or doesn't support deleting collections.
             if (!e.notFound() && e.code() != 405) {
@@ -144,29 +149,25 @@ public final class NamespaceController {
         }
     }
 
-    private List<KubeObject> items(Resource resource, String path) {
-        List<KubeObject> items = new ArrayList<>();
-        for (var item : client.get(path).path("items")) {
-            if (item instanceof ObjectNode object) {
-                items.add(KubeObject.of(object));
-            }
-        }
-        return items;
+    /** Deleting such a pod again changes nothing. */
+    private static boolean inGracePeriod(KubeObject object) {
+        Long seconds = object.deletionGracePeriodSeconds();
+        return seconds != null && seconds > 0;
     }
 
-    private void deleteAll(String path, List<KubeObject> items) {
+    private void deleteAll(String path, ListPage page) {
         ObjectNode options =
                 Json.of(
                         "apiVersion", "v1",
                         "kind", "DeleteOptions",
                         "propagationPolicy", "Background");
         try {
-            client.delete(path, options);
+            client.deleteCollection(page.address(), options);
         } catch (ApiException e) {
             if (e.code() != 405) {
                 throw e;
             }
-            for (KubeObject item : items) {
+            for (KubeObject item : page.items()) {
                 client.deleteIfThere(path + "/" + item.name(), options);
             }
         }

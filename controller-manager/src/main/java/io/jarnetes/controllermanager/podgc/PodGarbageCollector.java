@@ -18,10 +18,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Runs every 20 seconds. A node must be missing for 40 seconds before its pods are deleted. */
@@ -118,31 +116,30 @@ public final class PodGarbageCollector implements Controller {
     }
 
     private void orphans(List<Pod> all, Attempts attempts) {
-        Set<String> gone = new HashSet<>();
+        Map<String, List<Pod>> gone = new HashMap<>();
         for (Pod pod : all) {
             String node = pod.nodeName();
             if (!node.isEmpty() && nodes.get(node).isEmpty()) {
-                gone.add(node);
+                gone.computeIfAbsent(node, _ -> new ArrayList<>()).add(pod);
             }
         }
-        missing.keySet().retainAll(gone);
+        missing.keySet().retainAll(gone.keySet());
         Instant now = monotonic.instant();
-        for (String node : gone) {
+        for (Map.Entry<String, List<Pod>> each : gone.entrySet()) {
+            String node = each.getKey();
             Instant since = missing.computeIfAbsent(node, name -> now);
             if (since.plus(QUARANTINE).isAfter(now)
                     || client.find(Resource.NODES, "", node).isPresent()) {
                 continue;
             }
-            for (Pod pod : all) {
-                if (pod.nodeName().equals(node)) {
-                    ObjectNode condition =
-                            Condition.disruptionTarget(
-                                            clock.instant(),
-                                            "DeletionByPodGC",
-                                            "PodGC: node no longer exists")
-                                    .put("observedGeneration", pod.generation());
-                    attempts.run(() -> end(pod, List.of(condition)));
-                }
+            for (Pod pod : each.getValue()) {
+                ObjectNode condition =
+                        Condition.disruptionTarget(
+                                        clock.instant(),
+                                        "DeletionByPodGC",
+                                        "PodGC: node no longer exists")
+                                .put("observedGeneration", pod.generation());
+                attempts.run(() -> end(pod, List.of(condition)));
             }
         }
     }

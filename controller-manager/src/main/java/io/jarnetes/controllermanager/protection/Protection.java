@@ -3,12 +3,12 @@ package io.jarnetes.controllermanager.protection;
 import io.jarnetes.controllermanager.framework.Controller;
 import io.jarnetes.controllermanager.framework.ControllerContext;
 import io.jarnetes.controllermanager.framework.Keyed;
+import io.jarnetes.controllermanager.framework.ListPage;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
-import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.objects.storage.PersistentVolume;
 import io.jarnetes.kubemodel.objects.storage.PersistentVolumeClaim;
@@ -50,7 +50,7 @@ public final class Protection {
         Predicate<KubeObject> used =
                 claim ->
                         anyUses(pods.byIndex(BY_CLAIM, claim.key()), claim)
-                                || anyUses(currentPods(client, claim.namespace()), claim);
+                                || usedOnServer(client, claim);
         Protection protection =
                 new Protection(client, claims, "kubernetes.io/pvc-protection", used);
         return new Keyed(context, "pvcprotection", 5, protection::reconcile)
@@ -59,10 +59,14 @@ public final class Protection {
                 .start();
     }
 
-    private static List<KubeObject> currentPods(ApiClient client, String namespace) {
-        return Trees.objects(client.get(Resource.PODS.path(namespace)), "items").stream()
-                .map(KubeObject::of)
-                .toList();
+    private static boolean usedOnServer(ApiClient client, KubeObject claim) {
+        String path = Resource.PODS.path(claim.namespace());
+        for (ListPage page : ListPage.all(client, path, "application/json")) {
+            if (anyUses(page.items(), claim)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean anyUses(List<KubeObject> pods, KubeObject claim) {

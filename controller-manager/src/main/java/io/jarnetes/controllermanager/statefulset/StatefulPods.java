@@ -17,6 +17,7 @@ import io.jarnetes.kubemodel.objects.workloads.StatefulSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -61,9 +62,10 @@ final class StatefulPods {
                     () -> create(creation.ordinal(), creation.current() ? current : update));
         }
         decision.repair().forEach(pod -> wanted.put(ordinal(pod), () -> repair(pod)));
+        Set<Pod> excess = Set.copyOf(decision.excess());
         List<Pod> later = new ArrayList<>();
         for (Pod pod : decision.delete()) {
-            if (pod.finished() && !decision.excess().contains(pod)) {
+            if (pod.finished() && !excess.contains(pod)) {
                 wanted.put(ordinal(pod), () -> delete(pod));
             } else {
                 later.add(pod);
@@ -73,7 +75,9 @@ final class StatefulPods {
         int batch = 0;
         for (Map.Entry<Integer, Runnable> step : wanted.entrySet()) {
             int position = step.getKey() - set.firstOrdinal() + 1;
-            if (set.ordered() || Integer.highestOneBit(position) != batch) {
+            if (set.ordered()
+                    || attempts.forbiddenForNow()
+                    || Integer.highestOneBit(position) != batch) {
                 attempts.finish();
             }
             batch = Integer.highestOneBit(position);
@@ -160,7 +164,10 @@ final class StatefulPods {
                     "FailedCreate",
                     "Create Claim %s for Pod %s in StatefulSet %s failed error: %s"
                             .formatted(name, pod, set.name(), e.getMessage()));
-            throw ApiException.retryLater("failed to create PVC " + name + ": " + e.getMessage());
+            throw e.forbiddenForNow()
+                    ? e
+                    : ApiException.retryLater(
+                            "failed to create PVC " + name + ": " + e.getMessage());
         }
     }
 

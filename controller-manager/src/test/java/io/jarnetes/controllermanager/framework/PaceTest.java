@@ -17,7 +17,7 @@ class PaceTest {
         pace.read("ns/many", 1000);
         assertThat(pace.pause("ns/many")).isEqualTo(Duration.ofMillis(200));
         pace.read("ns/many", 100_000);
-        assertThat(pace.pause("ns/many")).isEqualTo(Duration.ofMillis(500));
+        assertThat(pace.pause("ns/many")).isEqualTo(Duration.ofMillis(1475));
         pace.read("ns/many", 0);
         assertThat(pace.pause("ns/many")).isZero();
     }

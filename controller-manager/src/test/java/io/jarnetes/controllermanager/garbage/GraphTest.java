@@ -77,4 +77,17 @@ class GraphTest {
         graph.observe(thing("child"));
         assertThat(graph.dependents("parent")).isEmpty();
     }
+
+    @Test
+    void anOwnerOfManyIsNotCheckedAtOnceForEachThatGoes() {
+        graph.observe(deleted(thing("parent"), Graph.FOREGROUND));
+        for (int i = 0; i < Graph.FEW_DEPENDENTS + 2; i++) {
+            graph.observe(thing("child" + i, "parent"));
+        }
+
+        Graph.Work work = graph.forget("child0");
+        assertThat(work.check()).isEmpty();
+        assertThat(work.checkLater()).containsExactly("parent");
+        assertThat(graph.forget("child1").check()).containsExactly("parent");
+    }
 }

@@ -2,6 +2,7 @@ package io.jarnetes.controllermanager.namespace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.controllermanager.framework.ListPage;
 import io.jarnetes.controllermanager.framework.World;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.Json;
@@ -103,6 +104,30 @@ class NamespaceControllerTest {
                 world.advance(Duration.ofSeconds(1));
                 assertThat(looks).hasValue(attempts + 1);
             }
+        }
+    }
+
+    @Test
+    void deletesAndCountsPodsInPagesAndOnlyOnce() {
+        try (World world = new World()) {
+            world.store()
+                    .create(Resource.NAMESPACES, "", Json.of("metadata", Json.of("name", "ns")));
+            int pods = 2 * ListPage.SIZE + 1;
+            for (int i = 0; i < pods; i++) {
+                world.put(
+                        Resource.PODS,
+                        "{metadata: {namespace: ns, name: p%d}, spec: {nodeName: n}}".formatted(i));
+            }
+            world.store().delete(Resource.NAMESPACES, "", "ns", Trees.object());
+
+            world.start(NamespaceController::start).advance(GRACE);
+            world.advance(GRACE);
+
+            assertThat(world.pods()).hasSize(pods).allMatch(KubeObject::deleting);
+            assertThat(message(world, "NamespaceContentRemaining")).contains("pods. has " + pods);
+            assertThat(world.server().writes())
+                    .filteredOn(ask -> ask.method().equals("DELETE"))
+                    .hasSize(3);
         }
     }
 

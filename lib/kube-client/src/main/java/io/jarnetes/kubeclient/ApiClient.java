@@ -60,6 +60,10 @@ public final class ApiClient implements AutoCloseable {
      */
     static final int MAX_IN_FLIGHT = 16;
 
+    /** The Accept header for a list whose objects need only their metadata. */
+    public static final String METADATA_LIST =
+            "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json";
+
     private static final String JSON_TYPE = "application/json";
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
@@ -274,6 +278,11 @@ public final class ApiClient implements AutoCloseable {
     public KubeObject delete(String path, @Nullable ObjectNode options) {
         byte[] body = options == null ? null : Json.bytes(options);
         return KubeObject.of(send("DELETE", path, JSON_TYPE, JSON_TYPE, body));
+    }
+
+    /** Deletes a collection. The answer lists its objects, so only their metadata is requested. */
+    public void deleteCollection(String path, ObjectNode options) {
+        exchange("DELETE", path, METADATA_LIST, JSON_TYPE, Json.bytes(options));
     }
 
     /** Deletes an object that may be gone already. */

@@ -81,6 +81,14 @@ public final class ApiException extends RuntimeException {
                 Math.clamp(Trees.integer(status, 0, "details", "retryAfterSeconds"), 0, 60));
     }
 
+    /**
+     * Whether the refusal may end without a change that we watch, as when a full server gets room
+     * again. Ask again within {@link #retryAfter}.
+     */
+    public boolean forbiddenForNow() {
+        return code == 403 && retryAfter().isPositive();
+    }
+
     public boolean gone() {
         return code == 410;
     }

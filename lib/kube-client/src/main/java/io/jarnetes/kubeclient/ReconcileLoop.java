@@ -168,6 +168,10 @@ public final class ReconcileLoop<K> implements Activity, AutoCloseable {
                     "Unhandled Error", "controller", name, "key", key, "err", failure.getMessage());
         }
         queue.addRateLimited(key);
+        if (failure.forbiddenForNow()) {
+            // The earlier time counts, so the delay stops growing here.
+            queue.addAfter(key, failure.retryAfter());
+        }
     }
 
     @Override

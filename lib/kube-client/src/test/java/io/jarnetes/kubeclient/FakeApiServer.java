@@ -15,6 +15,7 @@ import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -217,7 +218,7 @@ public final class FakeApiServer implements Settler.Server, AutoCloseable {
                 return;
             }
             Ask ask = ask(exchange.getRequestMethod(), path);
-            Predicate<KubeObject> wanted = wanted(query.getOrDefault("fieldSelector", ""));
+
             ObjectNode tree = body.length == 0 ? Trees.object() : Json.parse(body);
             String type = exchange.getRequestHeaders().getFirst("Content-Type");
             boolean strategic = type != null && type.contains("strategic");
@@ -229,7 +230,7 @@ public final class FakeApiServer implements Settler.Server, AutoCloseable {
             answer(
                     exchange,
                     ask.method().equals("POST") ? 201 : 200,
-                    perform(ask, tree, strategic, wanted));
+                    perform(ask, tree, strategic, query));
         } finally {
             answering.decrementAndGet();
         }
@@ -313,12 +314,12 @@ public final class FakeApiServer implements Settler.Server, AutoCloseable {
     }
 
     private ObjectNode perform(
-            Ask ask, ObjectNode body, boolean strategic, Predicate<KubeObject> wanted) {
+            Ask ask, ObjectNode body, boolean strategic, Map<String, String> query) {
         Resource resource = ask.resource();
         return switch (ask.method()) {
             case "GET" ->
                     ask.name().isEmpty()
-                            ? list(ask, wanted)
+                            ? list(ask, query)
                             : store.get(resource, ask.namespace(), ask.name()).tree();
             case "POST" -> {
                 if (ask.subresource().equals("binding")) {
@@ -345,34 +346,49 @@ public final class FakeApiServer implements Settler.Server, AutoCloseable {
                                     strategic)
                             .tree();
             default -> {
-                delete(ask, body);
+                delete(ask, body, query);
                 yield Json.of("kind", "Status", "status", "Success");
             }
         };
     }
 
-    private void delete(Ask ask, ObjectNode options) {
+    private void delete(Ask ask, ObjectNode options, Map<String, String> query) {
         if (!ask.name().isEmpty()) {
             store.delete(ask.resource(), ask.namespace(), ask.name(), options);
             return;
         }
-        for (KubeObject object : store.list(ask.resource(), ask.namespace())) {
-            store.delete(ask.resource(), object.namespace(), object.name(), options);
+        for (ObjectNode item : Trees.objects(list(ask, query), "items")) {
+            store.delete(ask.resource(), Trees.namespace(item), Trees.name(item), options);
         }
     }
 
-    private ObjectNode list(Ask ask, Predicate<KubeObject> wanted) {
+    /** The token of the next page is the last key of this one. */
+    private ObjectNode list(Ask ask, Map<String, String> query) {
+        String after =
+                URLDecoder.decode(query.getOrDefault("continue", ""), StandardCharsets.UTF_8);
+        int limit = Integer.parseInt(query.getOrDefault("limit", "0"));
         synchronized (store) {
+            List<KubeObject> items =
+                    store.list(ask.resource(), ask.namespace()).stream()
+                            .filter(wanted(query.getOrDefault("fieldSelector", "")))
+                            .filter(item -> item.key().compareTo(after) > 0)
+                            .toList();
+            ObjectNode metadata = Json.of("resourceVersion", Long.toString(store.revision()));
+            if (limit > 0 && items.size() > limit) {
+                items =
+                        items.stream()
+                                .sorted(Comparator.comparing(KubeObject::key))
+                                .limit(limit)
+                                .toList();
+                metadata.put("continue", items.getLast().key());
+            }
             return Json.of(
                     "kind",
                     ask.resource().kind() + "List",
                     "metadata",
-                    Json.of("resourceVersion", Long.toString(store.revision())),
+                    metadata,
                     "items",
-                    store.list(ask.resource(), ask.namespace()).stream()
-                            .filter(wanted)
-                            .map(KubeObject::tree)
-                            .toList());
+                    items.stream().map(KubeObject::tree).toList());
         }
     }
 
