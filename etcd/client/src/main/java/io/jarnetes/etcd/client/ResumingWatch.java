@@ -145,7 +145,8 @@ final class ResumingWatch implements WatchClient.Watch {
             fragments.add(
                     new Event(
                             event.getType() == io.jarnetes.etcd.proto.mvccpb.Event.EventType.DELETE,
-                            Wire.keyValue(event.getKv())));
+                            Wire.keyValue(event.getKv()),
+                            event.hasPrevKv() ? Wire.keyValue(event.getPrevKv()) : null));
         }
         if (response.getFragment()) {
             return;
@@ -183,6 +184,7 @@ final class ResumingWatch implements WatchClient.Watch {
                 .setRangeEnd(Wire.bytes(options.end()))
                 .setStartRevision(position.next())
                 .setProgressNotify(options.progressNotify())
+                .setPrevKv(options.previous())
                 .setFragment(true)
                 .build();
     }

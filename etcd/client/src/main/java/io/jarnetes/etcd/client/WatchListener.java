@@ -16,8 +16,14 @@ public interface WatchListener {
      *
      * @param deleted whether the key was deleted; {@code kv} then holds only the key and the
      *     revision of the delete
+     * @param previous the state before; null if there was none, it wasn't asked for, or it is
+     *     compacted
      */
-    record Event(boolean deleted, KeyValue kv) {}
+    record Event(boolean deleted, KeyValue kv, @Nullable KeyValue previous) {
+        public Event(boolean deleted, KeyValue kv) {
+            this(deleted, kv, null);
+        }
+    }
 
     /** The member has created the watch; called again after each reconnection. */
     default void onCreated(long revision) {}

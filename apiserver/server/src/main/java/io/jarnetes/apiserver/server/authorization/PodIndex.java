@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.authorization;
 
 import io.jarnetes.apiserver.server.informers.Informer;
+import io.jarnetes.apiserver.server.registry.selectors.FieldLabels;
 import io.jarnetes.apiserver.server.storage.StoredObject;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.Trees;
@@ -20,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
  * graph that comes from pods. Filled by an informer; read by any thread.
  */
 @Singleton
-public final class PodIndex implements Informer.Sink {
+public final class PodIndex implements Informer.StreamingSink {
 
     private static final Set<String> SOURCES = Set.of("env", "envFrom");
 
@@ -50,15 +51,14 @@ public final class PodIndex implements Informer.Sink {
     /** An unbound pod gives no node any rights, so only its metadata is read. */
     @Override
     public ObjectNode read(StoredObject pod) {
-        return pod.mayHave("nodeName")
+        return !FieldLabels.value(pod, "spec.nodeName").isEmpty()
                 ? pod.treeWithoutManagedFields()
                 : Json.of("metadata", pod.metadata());
     }
 
     @Override
-    public void replace(Map<String, ObjectNode> objects) {
-        pods.keySet().stream().filter(key -> !objects.containsKey(key)).forEach(this::remove);
-        objects.forEach(this::put);
+    public void retain(Set<String> keys) {
+        pods.keySet().stream().filter(key -> !keys.contains(key)).forEach(this::remove);
     }
 
     @Override

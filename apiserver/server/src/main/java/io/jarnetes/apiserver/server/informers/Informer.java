@@ -16,9 +16,11 @@ import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.base.metrics.QueueMetrics;
 import io.jarnetes.kubemodel.Trees;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -27,7 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Follows one resource: all its objects first, then each change, for as long as it is open. If its
- * watch breaks, it starts again, and the sink gets all objects once more.
+ * watch can't be resumed, it starts again, and the sink gets all objects once more.
  */
 public final class Informer implements AutoCloseable {
 
@@ -72,6 +74,18 @@ public final class Informer implements AutoCloseable {
          * done once for many changes.
          */
         default void caughtUp() {}
+    }
+
+    /** A sink for objects that are too many to parse at once. It gets existing ones one by one. */
+    public interface StreamingSink extends Sink {
+        /** Forgets all objects but these, which have just been put. */
+        void retain(Set<String> keys);
+
+        @Override
+        default void replace(Map<String, ObjectNode> objects) {
+            objects.forEach(this::put);
+            retain(objects.keySet());
+        }
     }
 
     private Informer(Store store, Sink sink, Metrics metrics, Supervisor supervisor, Log log) {
@@ -125,11 +139,14 @@ public final class Informer implements AutoCloseable {
     }
 
     private void follow() {
+        boolean resume = false;
         while (!closed) {
-            try (ObjectWatch watch = open()) {
+            boolean beginning = !resume;
+            resume = false;
+            try (ObjectWatch watch = open(beginning)) {
                 stream = watch;
                 watch.measure(queue);
-                read(watch);
+                resume = read(watch, beginning);
             } catch (InterruptedException e) {
                 return;
             } catch (ApiException | StorageException e) {
@@ -144,10 +161,13 @@ public final class Informer implements AutoCloseable {
         }
     }
 
-    private ObjectWatch open() {
+    private ObjectWatch open(boolean beginning) {
         return store.watch(
                 RequestContext.internal(""),
-                new ListOptions("", "", "", "NotOlderThan", 0, "", true, true, null));
+                beginning
+                        ? new ListOptions("", "", "", "NotOlderThan", 0, "", true, true, null)
+                        : new ListOptions(
+                                "", "", Long.toString(delivered), "", 0, "", true, null, null));
     }
 
     private static boolean pause() {
@@ -160,25 +180,24 @@ public final class Informer implements AutoCloseable {
         }
     }
 
-    private void read(ObjectWatch watch) throws InterruptedException {
-        Map<String, ObjectNode> initial = new LinkedHashMap<>();
-        boolean beginning = true;
+    /** Returns whether another watch can resume this one, which a burst of changes may end. */
+    private boolean read(ObjectWatch watch, boolean withInitial) throws InterruptedException {
+        Existing initial = withInitial ? new Existing() : null;
         while (!closed) {
             List<WatchEvent> events = watch.next(WAIT);
             for (WatchEvent event : events) {
                 switch (event) {
                     case WatchEvent.Change change -> {
-                        if (beginning) {
-                            deliver(change, object -> initial.put(key(object), object));
+                        if (initial != null) {
+                            deliver(change, initial::add);
                         } else {
                             deliver(change, object -> apply(change, object));
                         }
                     }
                     case WatchEvent.Bookmark bookmark -> {
-                        if (beginning && bookmark.initialEventsEnd()) {
-                            beginning = false;
-                            sink.replace(new LinkedHashMap<>(initial));
-                            initial.clear();
+                        if (initial != null && bookmark.initialEventsEnd()) {
+                            initial.end();
+                            initial = null;
                             synced.complete(null);
                         }
                     }
@@ -186,11 +205,36 @@ public final class Informer implements AutoCloseable {
                 }
             }
             if (events.isEmpty() && watch.ended()) {
-                return;
+                break;
             }
-            if (!beginning && !events.isEmpty()) {
+            if (initial == null && !events.isEmpty()) {
                 sink.caughtUp();
                 delivered = Math.max(delivered, revision(events.getLast()));
+            }
+        }
+        return initial == null;
+    }
+
+    /** Passes the initial events to the sink. */
+    private final class Existing {
+        private final Map<String, ObjectNode> objects = new LinkedHashMap<>();
+        private final Set<String> keys = new HashSet<>();
+
+        void add(ObjectNode object) {
+            String key = key(object);
+            if (sink instanceof StreamingSink) {
+                sink.put(key, object);
+                keys.add(key);
+            } else {
+                objects.put(key, object);
+            }
+        }
+
+        void end() {
+            if (sink instanceof StreamingSink streaming) {
+                streaming.retain(keys);
+            } else {
+                sink.replace(objects);
             }
         }
     }

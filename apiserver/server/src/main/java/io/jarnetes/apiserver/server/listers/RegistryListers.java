@@ -11,6 +11,7 @@ import io.jarnetes.apiserver.server.storage.StoredObject;
 import io.jarnetes.base.BargingLock;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.util.AbstractList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,9 +93,22 @@ public final class RegistryListers implements Listers {
         }
         List<StoredObject> items =
                 store.get().list(RequestContext.internal(namespace), ListOptions.CACHED).items();
-        // A long list would only push out objects that are read often.
-        boolean few = items.size() <= TREES / 8;
-        return items.stream().map(item -> few ? tree(item) : item.tree()).toList();
+        if (items.size() <= TREES / 8) {
+            return items.stream().map(this::tree).toList();
+        }
+        // A long list would push out objects that are read often, and its trees may not fit into
+        // the heap together.
+        return new AbstractList<>() {
+            @Override
+            public ObjectNode get(int index) {
+                return items.get(index).tree();
+            }
+
+            @Override
+            public int size() {
+                return items.size();
+            }
+        };
     }
 
     @Override

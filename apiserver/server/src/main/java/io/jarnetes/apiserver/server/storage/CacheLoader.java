@@ -15,11 +15,22 @@ final class CacheLoader implements AutoCloseable {
 
     private static final long RETRY_MILLIS = 500;
 
-    private final List<Cacher> cachers = new CopyOnWriteArrayList<>();
+    private final List<Loadable> caches = new CopyOnWriteArrayList<>();
     private final Semaphore wanted = new Semaphore(0);
     private final Thread thread;
     private final Log log;
     private volatile boolean begun;
+
+    /** Something that is read from etcd once, and then follows the feed. */
+    interface Loadable {
+        String prefix();
+
+        boolean ready();
+
+        boolean retired();
+
+        void ensureLoaded();
+    }
 
     CacheLoader(Supervisor supervisor, Log log) {
         this.log = log;
@@ -27,13 +38,13 @@ final class CacheLoader implements AutoCloseable {
                 Thread.ofVirtual().name("cache-loader").unstarted(supervisor.vital(this::run));
     }
 
-    void add(Cacher cacher) {
-        cachers.add(cacher);
+    void add(Loadable cache) {
+        caches.add(cache);
     }
 
     /** Forgets the retired caches. */
     void prune() {
-        cachers.removeIf(Cacher::retired);
+        caches.removeIf(Loadable::retired);
     }
 
     /** Loads all caches, and keeps them loaded from now on. */
@@ -57,8 +68,8 @@ final class CacheLoader implements AutoCloseable {
             while (true) {
                 wanted.acquire();
                 wanted.drainPermits();
-                for (Cacher cacher : cachers) {
-                    load(cacher);
+                for (Loadable cache : caches) {
+                    load(cache);
                 }
             }
         } catch (InterruptedException e) {
@@ -66,12 +77,12 @@ final class CacheLoader implements AutoCloseable {
         }
     }
 
-    private void load(Cacher cacher) throws InterruptedException {
-        while (!cacher.ready() && !cacher.retired()) {
+    private void load(Loadable cache) throws InterruptedException {
+        while (!cache.ready() && !cache.retired()) {
             try {
-                cacher.ensureLoaded();
+                cache.ensureLoaded();
             } catch (RuntimeException e) {
-                log.debug("a cache can't be loaded yet", "prefix", cacher.prefix(), "err", e);
+                log.debug("a cache can't be loaded yet", "prefix", cache.prefix(), "err", e);
                 Thread.sleep(RETRY_MILLIS);
             }
         }

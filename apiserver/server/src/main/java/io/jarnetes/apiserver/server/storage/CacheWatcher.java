@@ -5,6 +5,7 @@ import io.jarnetes.base.metrics.QueueMetrics;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -269,6 +270,10 @@ final class CacheWatcher implements ObjectWatch {
         List<WatchEvent> burst = new ArrayList<>();
         while (burst.size() < BURST && initial.hasNext()) {
             burst.add(initial.next());
+        }
+        if (!initial.hasNext()) {
+            // The iterator would keep all its objects in memory for as long as the watch lasts.
+            initial = Collections.emptyIterator();
         }
         if (!initial.hasNext() && initialEnd != null && burst.size() < BURST) {
             burst.add(initialEnd);

@@ -79,8 +79,8 @@ final class CacheWatches {
         return watcher;
     }
 
-    void publish(CacheEvent event) {
-        history.add(event);
+    void publish(CacheEvent event, int objects) {
+        history.add(event, objects);
         watchers.concernedBy(event).forEach(watcher -> watcher.offer(event));
     }
 

@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.storage;
 import io.jarnetes.apiserver.server.storage.etcd.EtcdKv;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import io.jarnetes.base.log.Log;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ final class CachedObjects {
     private final Log log;
     private SortedSnapshot<StoredObject> objects = SortedSnapshot.empty();
     private SortedSnapshot<View.Broken> broken = SortedSnapshot.empty();
+    private @Nullable FieldIndex index;
 
     CachedObjects(ObjectDecoder decoder, Log log) {
         this.decoder = decoder;
@@ -32,16 +34,34 @@ final class CachedObjects {
     }
 
     View at(long revision) {
-        return new View(objects, broken, revision);
+        return new View(objects, broken, revision, index);
+    }
+
+    boolean indexed() {
+        return index != null;
+    }
+
+    /** Indexes the objects from now on, until they are all replaced. */
+    void index(Function<StoredObject, String> field) {
+        index = new FieldIndex(field, SortedSnapshot.empty());
+        objects.forEach(this::addToIndex);
+    }
+
+    private void addToIndex(StoredObject object) {
+        if (index != null) {
+            index = index.with(object);
+        }
     }
 
     void replace(View loaded, String prefix) {
+        index = null;
         objects = loaded.objects();
         broken = loaded.broken();
         broken.visit(prefix, EtcdKv.prefixEnd(prefix), this::complain);
     }
 
     void clear() {
+        index = null;
         objects = SortedSnapshot.empty();
         broken = SortedSnapshot.empty();
     }
@@ -50,6 +70,9 @@ final class CachedObjects {
     @Nullable CacheEvent apply(EtcdKv.Event event) {
         EtcdKv.Kv change = event.kv();
         StoredObject previous = objects.get(change.key());
+        if (index != null && previous != null) {
+            index = index.without(previous);
+        }
         View.Broken gap = broken.get(change.key());
         if (gap != null) {
             previous = gap.last();
@@ -79,6 +102,7 @@ final class CachedObjects {
             return null;
         }
         objects = objects.with(change.key(), object);
+        addToIndex(object);
         return CacheEvent.put(object, previous);
     }
 

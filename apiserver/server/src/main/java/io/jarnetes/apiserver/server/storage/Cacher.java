@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threads: the feed's thread changes it, under {@code lock}; any thread can read a snapshot.
  */
-final class Cacher implements EtcdFeed.Sink {
+final class Cacher implements EtcdFeed.Sink, CacheLoader.Loadable {
 
     static final Duration PATIENCE = Duration.ofSeconds(3);
 
@@ -48,6 +48,7 @@ final class Cacher implements EtcdFeed.Sink {
     private final EventBudget budget;
     private final EarlyEvents early = new EarlyEvents();
     private final CachedObjects contents;
+    private final Object indexing = new Object();
     private State state = State.IDLE;
     private CompletableFuture<Void> loading = new CompletableFuture<>();
     private long loadedAt;
@@ -82,12 +83,14 @@ final class Cacher implements EtcdFeed.Sink {
         feed.attach(prefix, this);
     }
 
-    String prefix() {
+    @Override
+    public String prefix() {
         return prefix;
     }
 
     /** Whether the cache is loaded; never waits. */
-    boolean ready() {
+    @Override
+    public boolean ready() {
         return lock.get(() -> state == State.READY);
     }
 
@@ -116,7 +119,8 @@ final class Cacher implements EtcdFeed.Sink {
         return lock.get(() -> contents.broken().get(key) != null);
     }
 
-    boolean retired() {
+    @Override
+    public boolean retired() {
         return lock.get(() -> state == State.RETIRED);
     }
 
@@ -159,6 +163,39 @@ final class Cacher implements EtcdFeed.Sink {
         }
     }
 
+    /** The same, with an index if the selection can use one. */
+    View view(long notOlderThan, Selection selection) {
+        index(selection.field());
+        return view(notOlderThan);
+    }
+
+    private void index(Selection.@Nullable Field field) {
+        if (field == null || lock.get(contents::indexed)) {
+            return;
+        }
+        View all = view(0);
+        // After a restart all kubelets come at once. One reads the field, which each object then
+        // remembers, without holding up the feed.
+        synchronized (indexing) {
+            if (!lock.get(contents::indexed)) {
+                all.objects()
+                        .forEach(object -> {
+                            var _ = field.of().apply(object);
+                        });
+                lock.run(() -> contents.index(field.of()));
+            }
+        }
+    }
+
+    /** See {@link EventHistory#keep}. */
+    void keep(View view) {
+        lock.run(() -> history.keep(view));
+    }
+
+    @Nullable View kept(long revision) {
+        return lock.get(() -> history.kept(revision));
+    }
+
     /** A watch of the changes after {@code since}; EXPIRED if they are no longer kept. */
     CacheWatcher watchSince(Selection selection, boolean bookmarks, long since) {
         if (!lockLoaded(0)) {
@@ -179,6 +216,7 @@ final class Cacher implements EtcdFeed.Sink {
      */
     CacheWatcher watchFromState(
             Selection selection, boolean bookmarks, long notOlderThan, boolean markEnd) {
+        index(selection.field());
         if (!lockLoaded(notOlderThan)) {
             View last = view(notOlderThan);
             return CacheWatches.ended(
@@ -229,7 +267,8 @@ final class Cacher implements EtcdFeed.Sink {
      *
      * @throws StorageException when etcd doesn't answer
      */
-    void ensureLoaded() {
+    @Override
+    public void ensureLoaded() {
         CompletableFuture<Void> wait;
         boolean mine = false;
         lock.lock();
@@ -350,7 +389,7 @@ final class Cacher implements EtcdFeed.Sink {
         applied = change.modRevision();
         CacheEvent seen = contents.apply(event);
         if (seen != null) {
-            watches.publish(seen);
+            watches.publish(seen, contents.objects().size());
         }
     }
 

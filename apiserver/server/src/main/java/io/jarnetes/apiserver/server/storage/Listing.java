@@ -15,4 +15,27 @@ public record Listing(
         List<StoredObject> items,
         String resourceVersion,
         String continueToken,
-        @Nullable Long remainingItemCount) {}
+        @Nullable Long remainingItemCount) {
+
+    /**
+     * @param next the key at which another page begins
+     * @param left the number of keys from there on. As in upstream's store, any key means another
+     *     page, even if its object isn't selected
+     */
+    static Listing page(
+            List<StoredObject> items, long revision, Selection selection, String next, long left) {
+        if (left == 0) {
+            return whole(items, revision);
+        }
+        String start = next.substring(selection.keyPrefix().length());
+        return new Listing(
+                items,
+                Long.toString(revision),
+                new ContinueToken(revision, start).encode(),
+                selection.all() ? Long.valueOf(left) : null);
+    }
+
+    static Listing whole(List<StoredObject> items, long revision) {
+        return new Listing(items, Long.toString(revision), "", null);
+    }
+}

@@ -8,12 +8,15 @@ import io.jarnetes.apiserver.server.storage.etcd.EtcdKv;
 import io.jarnetes.apiserver.server.storage.etcd.EventLeases;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The objects of one resource in etcd and in the cache.
+ * The objects of one resource in etcd, and in its cache if it has one.
  *
  * <p>Writes compare the key's revision; {@link #update} starts from the cached object, which saves
  * a round trip, and reads it again if the cached one turns out to be old.
@@ -27,7 +30,7 @@ public final class ResourceStorage {
     private final StorageCodec codec;
     private final Transformer transformer;
     private final EventLeases leases;
-    private final Cacher cacher;
+    private final @Nullable Cacher cacher;
     private final Lister lister;
     private final AtomicReference<@Nullable Runnable> firstUse;
     private final @Nullable VersionView view;
@@ -38,14 +41,14 @@ public final class ResourceStorage {
             StorageCodec codec,
             Transformer transformer,
             EventLeases leases,
-            CacherFactory cachers) {
+            Function<ObjectDecoder, Lister> listers) {
         this.kv = kv;
         this.prefix = prefix;
         this.codec = codec;
         this.transformer = transformer;
         this.leases = leases;
-        this.cacher = cachers.create(prefix, this::decode);
-        this.lister = new Lister(kv, cacher);
+        this.lister = listers.apply(this::decode);
+        this.cacher = lister instanceof CachedLister cached ? cached.cacher() : null;
         this.firstUse = new AtomicReference<>();
         this.view = null;
     }
@@ -95,13 +98,7 @@ public final class ResourceStorage {
     }
 
     Cacher cacher() {
-        return cacher;
-    }
-
-    /** Creates the cacher for a prefix. */
-    @FunctionalInterface
-    interface CacherFactory {
-        Cacher create(String prefix, ObjectDecoder decoder);
+        return Objects.requireNonNull(cacher, "the resource has no cache");
     }
 
     /** The prefix of all keys of the resource, which ends with a slash. */
@@ -146,7 +143,7 @@ public final class ResourceStorage {
     public @Nullable StoredObject get(String key) {
         used();
         EtcdKv.Kv found = kv.get(key).kv();
-        return found == null ? null : show(cacher.decode(found));
+        return found == null ? null : show(cacher == null ? decode(found) : cacher.decode(found));
     }
 
     /** The same, but also null for a value that isn't an object. */
@@ -163,14 +160,16 @@ public final class ResourceStorage {
 
     /** From the cache if it is loaded, otherwise from etcd; may be old. */
     public @Nullable StoredObject cached(String key) {
-        return cacher.ready() && !cacher.broken(key) ? show(cacher.peek(key)) : get(key);
+        return cacher != null && cacher.ready() && !cacher.broken(key)
+                ? show(cacher.peek(key))
+                : get(key);
     }
 
-    /** From the cache, which is loaded if necessary, at this revision or a later one. */
+    /** At this revision or a later one. The cache is loaded if necessary. */
     public @Nullable StoredObject notOlderThan(String key, long revision) {
-        View snapshot = cacher.view(revision);
-        snapshot.check(key, key + '\0');
-        return show(snapshot.objects().get(key));
+        List<StoredObject> found =
+                lister.newest(new Selection(key, true, null), key, revision, 0).items();
+        return found.isEmpty() ? null : show(found.getFirst());
     }
 
     /**
@@ -221,7 +220,7 @@ public final class ResourceStorage {
      */
     public UpdateResult update(String key, UpdateStep step) {
         used();
-        StoredObject cached = cacher.ready() ? cacher.peek(key) : null;
+        StoredObject cached = cacher == null ? null : cacher.peek(key);
         boolean fresh = cached == null;
         Current current = fresh ? read(kv.get(key).kv()) : new Current(cached, null);
         for (int i = 0; i < MAX_TRIES; i++) {

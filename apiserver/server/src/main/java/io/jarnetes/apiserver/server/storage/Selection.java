@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param keyPrefix of the resource, of a namespace, or a whole key with {@code exactKey}
  * @param filter by label and field selectors; null for all
  * @param field a field for which the filter requires a certain value, used to find the watches that
- *     an event concerns; null for none
+ *     an event concerns, and the objects of a list; null for none
  * @param converted a filter that must see objects in the version that the client asked for; null
  *     for none. A conversion may call a webhook, so this never runs while the cache is locked
  */

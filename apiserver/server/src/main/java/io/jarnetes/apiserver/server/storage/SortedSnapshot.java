@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.storage;
 
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -77,6 +78,18 @@ final class SortedSnapshot<V> {
     /** Visits the values of [from, end) in key order until {@code visitor} returns false. */
     void visit(String from, String end, Predicate<V> visitor) {
         visit(root, from, end, visitor);
+    }
+
+    void forEach(Consumer<V> action) {
+        forEach(root, action);
+    }
+
+    private static <V> void forEach(@Nullable Node<V> node, Consumer<V> action) {
+        if (node != null) {
+            forEach(node.left, action);
+            action.accept(node.value);
+            forEach(node.right, action);
+        }
     }
 
     private int rank(String key) {

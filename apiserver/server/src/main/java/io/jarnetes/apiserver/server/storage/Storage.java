@@ -34,6 +34,9 @@ public final class Storage implements AutoCloseable {
 
     private static final Duration COMPACTION_LIMIT = Duration.ofSeconds(30);
 
+    /** The storage prefix of the Events of both API groups. */
+    private static final String UNCACHED = "events";
+
     private final EtcdKv kv;
     private final String prefix;
     private final TreeCodec codec;
@@ -191,7 +194,7 @@ public final class Storage implements AutoCloseable {
             VersionConverter converter) {
         Storage owner = elsewhere.getOrDefault(group + "/" + resource, this);
         ResourceStorage made = owner.make(group, resource, storagePrefix, hub, stored, converter);
-        owner.loader.add(made.cacher());
+        owner.loader.add(made.lister() instanceof EtcdLister counted ? counted : made.cacher());
         return made;
     }
 
@@ -219,15 +222,27 @@ public final class Storage implements AutoCloseable {
             GroupVersionKind hub,
             GroupVersionKind stored,
             VersionConverter converter) {
+        String keys = prefix + storagePrefix + "/";
         ResourceStorage made =
                 new ResourceStorage(
                         kv,
-                        prefix + storagePrefix + "/",
+                        keys,
                         new StorageCodec(codec, defaults, hub, stored, converter, mediaType),
                         encryption.transformer(group, resource),
                         leases,
-                        (keys, decoder) ->
-                                new Cacher(kv, feed, keys, decoder, budget, supervisor, log));
+                        decoder ->
+                                storagePrefix.equals(UNCACHED)
+                                        ? new EtcdLister(kv, feed, keys, decoder)
+                                        : new CachedLister(
+                                                kv,
+                                                new Cacher(
+                                                        kv,
+                                                        feed,
+                                                        keys,
+                                                        decoder,
+                                                        budget,
+                                                        supervisor,
+                                                        log)));
         resources.add(new Resource(group, resource, made.lister()));
         listers.put(group + "/" + resource, made.lister());
         return made;
@@ -274,7 +289,7 @@ public final class Storage implements AutoCloseable {
         feed.awaitRevision(kv.revision(), Cacher.PATIENCE);
         Map<String, Long> changes = new HashMap<>();
         for (Resource each : resources) {
-            long last = each.lister().cacher().announceChanges();
+            long last = each.lister().announceChanges();
             changes.merge(each.group() + "/" + each.name(), last, Math::max);
         }
         elsewhere.values().forEach(other -> changes.putAll(other.announceChanges()));

@@ -11,9 +11,11 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reads and changes the metadata in an object's JSON without building a tree. */
+/** Reads and changes parts of an object's JSON without building a tree. */
 final class StoredJson {
 
     /** The fields of ObjectMeta that Go writes before resourceVersion. */
@@ -107,6 +109,35 @@ final class StoredJson {
             parser.skipChildren();
             return new StoredObject.Range(from, (int) parser.currentLocation().getByteOffset());
         }
+    }
+
+    /** The value at a dotted path; a missing node if there is none. */
+    static JsonNode at(byte[] json, String path) {
+        try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), json)) {
+            parser.nextToken();
+            for (String name : path.split("\\.", -1)) {
+                if (!enter(parser, name)) {
+                    return MissingNode.getInstance();
+                }
+            }
+            return JsonText.read(parser);
+        }
+    }
+
+    /** Moves from the start of an object to the value of a field; false if there is none. */
+    private static boolean enter(JsonParser parser, String field) {
+        if (parser.currentToken() != JsonToken.START_OBJECT) {
+            return false;
+        }
+        while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
+            boolean found = parser.currentName().equals(field);
+            parser.nextToken();
+            if (found) {
+                return true;
+            }
+            parser.skipChildren();
+        }
+        return false;
     }
 
     /** A parser at the opening brace after {@code "metadata":}. */

@@ -3,16 +3,18 @@ package io.jarnetes.apiserver.server.storage;
 import io.jarnetes.apiserver.server.storage.codec.RecentValues;
 import io.jarnetes.kubemodel.JsonCut;
 import io.jarnetes.kubemodel.JsonText;
+import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * One object at one revision, in the resource's hub version, with its resourceVersion in place. It
- * looks immutable to its users. A cache and all its watchers share it, and data derived from its
- * bytes is computed only once.
+ * looks immutable to its users. A cache and all its watchers share it, and what is derived from its
+ * bytes.
  */
 public final class StoredObject {
 
@@ -23,7 +25,7 @@ public final class StoredObject {
     private final byte[] json;
     private final long fingerprint;
     private volatile @Nullable Map<String, String> labels;
-    private volatile @Nullable Map<String, String> fields;
+    private volatile @Nullable Form fields;
     private volatile @Nullable Form forms;
 
     /**
@@ -96,9 +98,9 @@ public final class StoredObject {
         return StoredJson.metadata(json);
     }
 
-    /** Whether a field of this name may exist at any depth; much cheaper than {@link #tree}. */
-    public boolean mayHave(String field) {
-        return new String(json, StandardCharsets.ISO_8859_1).contains('"' + field + '"');
+    /** The value at a path such as {@code spec.nodeName}; much cheaper than {@link #tree}. */
+    public JsonNode at(String path) {
+        return StoredJson.at(json, path);
     }
 
     /** A part of {@link #json}. */
@@ -120,26 +122,47 @@ public final class StoredObject {
     }
 
     /**
-     * The values for field selectors.
+     * The value of a field for selectors.
      *
-     * @param extract must always be the same for a resource, because its result is kept
+     * @param extract must always be the same for a field, because its result is kept
      */
-    public Map<String, String> fields(Function<ObjectNode, Map<String, String>> extract) {
-        Map<String, String> known = fields;
-        if (known == null) {
-            known = Map.copyOf(extract.apply(treeWithoutManagedFields()));
-            fields = known;
+    public String field(
+            String name,
+            Function<StoredObject, String>
+                    extract) { // Custom resources choose the names, so these don't share a list
+        // with the other forms.
+        Form first = fields;
+        if (find(first, name) instanceof String known) {
+            return known;
         }
-        return known;
+        String value = extract.apply(this);
+        fields = new Form(name, value, first);
+        return value;
     }
 
     /**
-     * Another encoding of the object, made by the first call and shared afterwards.
+     * Another encoding of the object. Watches need it at about the same time, so it is shared only
+     * until the next garbage collection after its use: keeping it would double the cache.
      *
      * @param name identifies the encoding by version, media type and the like
      */
     public byte[] encoding(String name, Function<StoredObject, byte[]> encode) {
-        return (byte[]) form(name, encode);
+        byte[] known = encoded(name);
+        return known == null ? share(name, encode.apply(this)) : known;
+    }
+
+    private byte @Nullable [] encoded(String name) {
+        return known(name) instanceof WeakReference<?> held ? (byte[]) held.get() : null;
+    }
+
+    private synchronized byte[] share(String name, byte[] made) {
+        byte[] known = encoded(name);
+        if (known != null) {
+            return known;
+        }
+        forget(name);
+        keep(name, new WeakReference<>(made));
+        return made;
     }
 
     /**
@@ -174,7 +197,11 @@ public final class StoredObject {
 
     /** The form with this name; null if it isn't kept yet. */
     @Nullable Object known(String name) {
-        for (Form form = forms; form != null; form = form.next) {
+        return find(forms, name);
+    }
+
+    private static @Nullable Object find(@Nullable Form first, String name) {
+        for (Form form = first; form != null; form = form.next) {
             if (form.name.equals(name)) {
                 return form.value;
             }

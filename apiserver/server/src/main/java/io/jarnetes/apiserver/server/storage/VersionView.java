@@ -69,10 +69,12 @@ final class VersionView {
                         each -> json.apply(converter.convert(each.tree(), shown)));
     }
 
-    List<StoredObject> show(List<StoredObject> objects) {
-        if (objects.stream().allMatch(this::isShown)) {
-            return objects;
+    List<StoredObject> show(List<StoredObject> items) {
+        if (items.stream().allMatch(this::isShown)) {
+            return items;
         }
+        // Lazy items would be new objects in each pass, and lose their conversions.
+        List<StoredObject> objects = List.copyOf(items);
         List<StoredObject> missing = new ArrayList<>();
         for (StoredObject each : objects) {
             if (!isShown(each) && !each.isIn(shown.apiVersion())) {

@@ -12,8 +12,13 @@ import org.jspecify.annotations.Nullable;
  * The objects of a resource at a revision.
  *
  * @param broken the values below the resource's prefix that can't be decoded, by key
+ * @param index of the same objects; null until a client has needed it
  */
-record View(SortedSnapshot<StoredObject> objects, SortedSnapshot<Broken> broken, long revision) {
+record View(
+        SortedSnapshot<StoredObject> objects,
+        SortedSnapshot<Broken> broken,
+        long revision,
+        @Nullable FieldIndex index) {
 
     /**
      * The revision of an etcd that nobody has written to, so a new cluster needn't read anything.
@@ -36,11 +41,11 @@ record View(SortedSnapshot<StoredObject> objects, SortedSnapshot<Broken> broken,
      */
     static View load(EtcdKv kv, String prefix, ObjectDecoder decoder, long at) {
         if (at == FIRST_REVISION) {
-            return new View(SortedSnapshot.empty(), SortedSnapshot.empty(), at);
+            return new View(SortedSnapshot.empty(), SortedSnapshot.empty(), at, null);
         }
         Loading loading = new Loading(decoder);
         long revision = kv.scan(prefix, EtcdKv.prefixEnd(prefix), at, loading);
-        return new View(loading.objects, loading.broken, revision);
+        return new View(loading.objects, loading.broken, revision, null);
     }
 
     /** The same, but reads the newest state if that revision has been compacted. */
@@ -86,19 +91,42 @@ record View(SortedSnapshot<StoredObject> objects, SortedSnapshot<Broken> broken,
                 });
     }
 
-    /** The initial events of a watch with this selection. */
-    Iterator<WatchEvent> additions(Selection selection) {
-        List<StoredObject> chosen = new ArrayList<>();
-        objects.visit(
-                selection.keyPrefix(),
+    /**
+     * @param limit 0 for none
+     * @param keep gets this view if another page follows
+     */
+    Listing page(Selection selection, String from, long limit, Consumer<View> keep) {
+        List<StoredObject> items = select(selection, from, limit);
+        String next =
+                limit > 0 && items.size() == limit ? items.getLast().key() + '\0' : selection.end();
+        int left = objects.countBetween(next, selection.end());
+        check(from, left == 0 ? selection.end() : next);
+        if (left > 0) {
+            keep.accept(this);
+        }
+        return Listing.page(items, revision, selection, next, left);
+    }
+
+    private List<StoredObject> select(Selection selection, String from, long limit) {
+        Selection.Field field = selection.field();
+        SortedSnapshot<StoredObject> candidates =
+                index == null || field == null ? objects : index.objects(field.value());
+        List<StoredObject> items = new ArrayList<>();
+        candidates.visit(
+                from,
                 selection.end(),
                 object -> {
-                    if (selection.filter() == null || selection.matches(object)) {
-                        chosen.add(object);
+                    if (selection.matches(object)) {
+                        items.add(object);
                     }
-                    return true;
+                    return limit <= 0 || items.size() < limit;
                 });
-        Iterator<StoredObject> left = chosen.iterator();
+        return items;
+    }
+
+    /** The initial events of a watch with this selection. */
+    Iterator<WatchEvent> additions(Selection selection) {
+        Iterator<StoredObject> left = select(selection, selection.keyPrefix(), 0).iterator();
         return new Iterator<>() {
             @Override
             public boolean hasNext() {

@@ -25,7 +25,7 @@ public sealed interface WatchEvent {
         }
 
         int bytes() {
-            return object.json().length;
+            return Math.max(object.json().length, previous == null ? 0 : previous.json().length);
         }
     }
 

@@ -12,6 +12,7 @@ import io.jarnetes.apiserver.server.storage.codec.VersionConverter;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.tests.support.Eventually;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +35,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(60)
 class CacherHistoryTest {
 
-    private static final String PREFIX = "/registry/configmaps/";
     private static final List<String> SPACES = List.of("a", "b");
     private static final GroupVersionKind KIND = new GroupVersionKind("", "v1", "ConfigMap");
 
@@ -51,21 +51,18 @@ class CacherHistoryTest {
                     new Supervisor(Log.none(), failure -> {}),
                     Log.none());
     private final TreeMap<Long, TreeMap<String, State>> model = new TreeMap<>();
-    private final Lister lister = start();
+    private String prefix = "";
+    private Lister lister = start();
 
     private Lister start() {
         storage.start();
         model.put(kv.revision(), new TreeMap<>());
-        Lister made =
-                storage.resource(
-                                "",
-                                "configmaps",
-                                "configmaps",
-                                KIND,
-                                KIND,
-                                VersionConverter.SAME_SHAPE)
-                        .lister();
-        return made;
+        return resource("configmaps");
+    }
+
+    private Lister resource(String name) {
+        prefix = "/registry/" + name + "/";
+        return storage.resource("", name, name, KIND, KIND, VersionConverter.SAME_SHAPE).lister();
     }
 
     @AfterEach
@@ -74,7 +71,7 @@ class CacherHistoryTest {
     }
 
     private void write(String key, boolean taken) {
-        String[] words = key.substring(PREFIX.length()).split("/");
+        String[] words = key.substring(prefix.length()).split("/");
         String json =
                 "{\"kind\":\"ConfigMap\",\"apiVersion\":\"v1\",\"metadata\":{\"name\":\""
                         + words[1]
@@ -100,7 +97,7 @@ class CacherHistoryTest {
     private void history(Random random, int changes) {
         for (int i = 0; i < changes; i++) {
             String key =
-                    PREFIX
+                    prefix
                             + SPACES.get(random.nextInt(2))
                             + "/c"
                             + (char) ('a' + random.nextInt(9));
@@ -116,7 +113,7 @@ class CacherHistoryTest {
         }
     }
 
-    private static Selection selection(Random random) {
+    private Selection selection(Random random) {
         Predicate<StoredObject> taken =
                 random.nextBoolean() ? object -> "true".equals(object.labels().get("in")) : null;
         // Some selections name a field by which their watches are indexed, as those of kubelets do.
@@ -126,11 +123,11 @@ class CacherHistoryTest {
                                 object -> object.labels().getOrDefault("in", ""), "true")
                         : null;
         return switch (random.nextInt(3)) {
-            case 0 -> new Selection(PREFIX, false, taken, field);
+            case 0 -> new Selection(prefix, false, taken, field);
             case 1 ->
                     new Selection(
-                            PREFIX + SPACES.get(random.nextInt(2)) + "/", false, taken, field);
-            default -> new Selection(PREFIX + "a/ca", true, taken);
+                            prefix + SPACES.get(random.nextInt(2)) + "/", false, taken, field);
+            default -> new Selection(prefix + "a/ca", true, taken);
         };
     }
 
@@ -158,9 +155,9 @@ class CacherHistoryTest {
     @Test
     void anAnnouncementBringsEveryWatchToTheLastChange() throws InterruptedException {
         long since = kv.revision();
-        try (ObjectWatch a = lister.watch(Selection.all(PREFIX + "a/"), since, true, null);
-                ObjectWatch b = lister.watch(Selection.all(PREFIX + "b/"), since, true, null)) {
-            write(PREFIX + "a/x", true);
+        try (ObjectWatch a = lister.watch(Selection.all(prefix + "a/"), since, true, null);
+                ObjectWatch b = lister.watch(Selection.all(prefix + "b/"), since, true, null)) {
+            write(prefix + "a/x", true);
             long changed = kv.revision();
             kv.put("/registry/secrets/a/x", new byte[] {'{', '}'}, 0);
             assertThat(storage.announceChanges()).containsEntry("/configmaps", changed);
@@ -173,7 +170,7 @@ class CacherHistoryTest {
 
     @Test
     void anAnnouncementOutlastsAnOutageOfEtcd() {
-        write(PREFIX + "a/x", true);
+        write(prefix + "a/x", true);
         kv.away(true);
         assertThatThrownBy(() -> lister.announceChanges(() -> false)).hasMessage("etcd is away");
         long last =
@@ -262,6 +259,37 @@ class CacherHistoryTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {41, 42, 43, 44, 45, 46})
+    void eventsAgreeWithTheModelWithoutACache(long seed) throws Exception {
+        lister = resource("events");
+        watchEventsLeadFromOneStateToTheNext(seed);
+        storage.loadCaches();
+        pagesOfAListShowTheStateAtItsRevision(seed);
+        Eventually.until("the count", () -> lister.count() == model.lastEntry().getValue().size());
+        assertThat(kv.watches()).as("only the feed's watch is left").isOne();
+    }
+
+    @Test
+    void aListByAnIndexedFieldVisitsOnlyItsOwnObjects() {
+        List<StoredObject> visited = new ArrayList<>();
+        Selection indexed =
+                new Selection(
+                        prefix,
+                        false,
+                        visited::add,
+                        new Selection.Field(
+                                object -> object.labels().getOrDefault("in", ""), "true"));
+        for (int seed = 0; seed < 3; seed++) {
+            history(new Random(seed), 100);
+            visited.clear();
+            lister.list(indexed, new Query(-1, Match.UNSET, 0, ""));
+            assertThat(visited)
+                    .map(StoredObject::key)
+                    .containsExactlyElementsOf(wanted(indexed, kv.revision()).keySet());
+        }
+    }
+
     /** A watch, and the state that its reader knows. */
     private record Watched(Selection selection, ObjectWatch stream, TreeMap<String, Long> known) {
 
@@ -300,23 +328,23 @@ class CacherHistoryTest {
     void anExpiredPageReturnsANewContinueToken() {
         history(new Random(7), 100);
         long old = model.firstKey() + 60;
-        Listing first = lister.list(Selection.all(PREFIX), new Query(old, Match.EXACT, 2, ""));
+        Listing first = lister.list(Selection.all(prefix), new Query(old, Match.EXACT, 2, ""));
         kv.compact(kv.revision());
         Query next = new Query(-1, Match.UNSET, 2, first.continueToken());
-        assertThatThrownBy(() -> lister.list(Selection.all(PREFIX), next))
+        assertThatThrownBy(() -> lister.list(Selection.all(prefix), next))
                 .isInstanceOfSatisfying(
                         StorageException.class,
                         e -> {
                             assertThat(e.kind()).isEqualTo(StorageException.Kind.EXPIRED);
                             Query rest = new Query(-1, Match.UNSET, 0, e.continueToken());
                             List<String> keys =
-                                    lister.list(Selection.all(PREFIX), rest).items().stream()
+                                    lister.list(Selection.all(prefix), rest).items().stream()
                                             .map(StoredObject::key)
                                             .toList();
                             String last = first.items().getLast().key();
                             assertThat(keys)
                                     .containsExactlyElementsOf(
-                                            wanted(Selection.all(PREFIX), kv.revision())
+                                            wanted(Selection.all(prefix), kv.revision())
                                                     .tailMap(last, false)
                                                     .keySet());
                         });
@@ -325,14 +353,14 @@ class CacherHistoryTest {
     @Test
     void aSlowWatchIsClosedAfterItsBufferedEvents() throws Exception {
         history(new Random(3), 5);
-        ObjectWatch slow = lister.watch(Selection.all(PREFIX), kv.revision(), true, null);
-        Selection probe = new Selection(PREFIX + "b/probe", true, null);
+        ObjectWatch slow = lister.watch(Selection.all(prefix), kv.revision(), true, null);
+        Selection probe = new Selection(prefix + "b/probe", true, null);
         ObjectWatch probed = lister.watch(probe, kv.revision(), false, null);
         for (int i = 0; i <= CacheWatcher.CAPACITY; i++) {
-            write(PREFIX + "a/slow", i % 2 == 0);
+            write(prefix + "a/slow", i % 2 == 0);
         }
         // When this event arrives, all earlier ones have been offered to every watch.
-        write(PREFIX + "b/probe", true);
+        write(prefix + "b/probe", true);
         assertThat(probed.next(Duration.ofSeconds(20))).hasSize(1);
         int told = 0;
         long last = 0;
@@ -350,7 +378,7 @@ class CacherHistoryTest {
         assertThat(slow.ended()).isTrue();
         assertThat(slow.lastBookmark()).isEmpty();
         // A client that returns with the last version that it has seen misses nothing.
-        try (ObjectWatch again = lister.watch(Selection.all(PREFIX), last, false, null)) {
+        try (ObjectWatch again = lister.watch(Selection.all(prefix), last, false, null)) {
             List<WatchEvent> events = again.next(Duration.ofSeconds(20));
             assertThat(((WatchEvent.Change) events.getFirst()).object().revision())
                     .isEqualTo(last + 1);

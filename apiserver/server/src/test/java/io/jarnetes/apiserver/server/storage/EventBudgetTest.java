@@ -36,7 +36,7 @@ class EventBudgetTest {
     private EventHistory historyOfTen() {
         EventHistory history = new EventHistory(budget);
         for (int revision = 1; revision <= 10; revision++) {
-            history.add(event(revision, MEBIBYTE));
+            history.add(event(revision, MEBIBYTE), 0);
         }
         return history;
     }
@@ -57,7 +57,7 @@ class EventBudgetTest {
     void compactedEventsAreDroppedExceptTheLastHundred() {
         EventHistory history = new EventHistory(budget);
         for (int revision = 1; revision <= 300; revision++) {
-            history.add(event(revision, new byte[2]));
+            history.add(event(revision, new byte[2]), 0);
         }
         history.forgetBefore(150);
         assertThat(history.since(149, ALL)).hasSize(151);
@@ -65,6 +65,21 @@ class EventBudgetTest {
         history.forgetBefore(300);
         assertThat(history.since(200, ALL)).hasSize(100);
         assertThatThrownBy(() -> history.since(199, ALL)).hasMessageContaining("199 (200)");
+    }
+
+    @Test
+    void aHistoryGrowsAndShrinksWithItsResourceAndTakesOldStatesAlong() {
+        EventHistory history = new EventHistory(budget);
+        history.keep(new View(SortedSnapshot.empty(), SortedSnapshot.empty(), 1, null));
+        for (int revision = 1; revision <= 5_000; revision++) {
+            history.add(event(revision, new byte[2]), 100_000);
+        }
+        assertThat(history.since(0, ALL)).hasSize(5_000);
+        assertThat(history.kept(1)).isNotNull();
+
+        history.add(event(5_001, new byte[2]), 10);
+        assertThatThrownBy(() -> history.since(0, ALL)).hasMessageContaining("0 (905)");
+        assertThat(history.kept(1)).isNull();
     }
 
     @Test
@@ -92,7 +107,10 @@ class EventBudgetTest {
         EarlyEvents early = new EarlyEvents();
         for (int i = 0; i < 10; i++) {
             kv.put("/a", MEBIBYTE, 0);
-            early.add(List.of(new EtcdKv.Event(false, Objects.requireNonNull(kv.get("/a").kv()))));
+            early.add(
+                    List.of(
+                            new EtcdKv.Event(
+                                    false, Objects.requireNonNull(kv.get("/a").kv()), null)));
         }
 
         early.trim(budget.shareBytes());

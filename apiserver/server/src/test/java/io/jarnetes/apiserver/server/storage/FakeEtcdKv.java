@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** etcd in memory: every revision is kept until compaction; watches get events at once. */
 public final class FakeEtcdKv implements EtcdKv {
 
-    private record Write(long revision, String key, @Nullable Kv kv) {}
+    private record Write(long revision, String key, @Nullable Kv kv, @Nullable Kv previous) {}
 
     private record Watcher(String prefix, Listener listener) {}
 
@@ -168,7 +168,7 @@ public final class FakeEtcdKv implements EtcdKv {
                         previous == null ? revision : previous.createRevision(),
                         previous == null ? 1 : previous.version() + 1);
         now.put(key, kv);
-        note(new Write(revision, key, kv));
+        note(new Write(revision, key, kv, previous));
         return revision;
     }
 
@@ -177,7 +177,7 @@ public final class FakeEtcdKv implements EtcdKv {
         Kv previous = now.remove(key);
         if (previous != null) {
             revision++;
-            note(new Write(revision, key, null));
+            note(new Write(revision, key, null, previous));
         }
     }
 
@@ -192,7 +192,7 @@ public final class FakeEtcdKv implements EtcdKv {
 
     private static Event event(Write write) {
         Kv kv = write.kv == null ? new Kv(write.key, new byte[0], write.revision, 0, 0) : write.kv;
-        return new Event(write.kv == null, kv);
+        return new Event(write.kv == null, kv, write.previous);
     }
 
     @Override
@@ -205,6 +205,19 @@ public final class FakeEtcdKv implements EtcdKv {
         }
         watchers.add(watcher);
         return () -> forget(watcher);
+    }
+
+    @Override
+    public synchronized Watch watchWithPrevious(String prefix, long start, Listener listener) {
+        if (start < compacted) {
+            listener.onFailure(new StorageException(StorageException.Kind.EXPIRED, "compacted"));
+            return () -> {};
+        }
+        return watch(prefix, start, listener);
+    }
+
+    public synchronized int watches() {
+        return watchers.size();
     }
 
     private synchronized void forget(Watcher watcher) {
@@ -245,6 +258,7 @@ public final class FakeEtcdKv implements EtcdKv {
     public synchronized void forgetPast() {
         compacted = revision;
         log.removeIf(write -> write.kv == null || !write.kv.equals(now.get(write.key)));
+        log.replaceAll(write -> new Write(write.revision, write.key, write.kv, null));
     }
 
     /** The revision of the last compaction. */

@@ -57,6 +57,11 @@ public final class TestStorage implements AutoCloseable {
         return secrets;
     }
 
+    /** Secrets in the place of Events, which have no cache. */
+    ResourceStorage uncached() {
+        return storage.resource("", "events", "events", KIND, KIND, VersionConverter.SAME_SHAPE);
+    }
+
     public void create(String name) {
         secrets.create(PREFIX + name, secret(name), 0);
     }

@@ -4,6 +4,7 @@ import io.jarnetes.kubemodel.Trees;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,15 +18,18 @@ final class ExistingPods {
     private static final int MAX_PODS = 3000;
     private static final long MAX_NANOS = Duration.ofSeconds(1).toNanos();
 
+    /** The pods to check, and the number of all. */
+    private record Sample(List<ObjectNode> pods, int total) {}
+
     private ExistingPods() {}
 
-    static List<String> warnings(String namespace, List<ObjectNode> pods, Standard standard) {
-        List<ObjectNode> ordered = oneOfEachOwnerFirst(pods);
+    static List<String> warnings(String namespace, Iterator<ObjectNode> pods, Standard standard) {
+        Sample sample = oneOfEachOwnerFirst(pods);
         long start = System.nanoTime();
         Map<String, List<String>> names = new TreeMap<>();
         int checked = 0;
-        for (ObjectNode pod : ordered) {
-            if (checked == MAX_PODS || System.nanoTime() - start > MAX_NANOS) {
+        for (ObjectNode pod : sample.pods()) {
+            if (System.nanoTime() - start > MAX_NANOS) {
                 break;
             }
             checked++;
@@ -36,10 +40,10 @@ final class ExistingPods {
             }
         }
         List<String> warnings = new ArrayList<>();
-        if (checked < pods.size()) {
+        if (checked < sample.total()) {
             warnings.add(
                     "new PodSecurity enforce level only checked against the first %d of %d existing pods"
-                            .formatted(checked, pods.size()));
+                            .formatted(checked, sample.total()));
         }
         if (!names.isEmpty()) {
             warnings.add(
@@ -66,16 +70,21 @@ final class ExistingPods {
      * One pod of each controller first. Pods of one controller are alike, so this covers every
      * controller even if there are too many pods to check all.
      */
-    private static List<ObjectNode> oneOfEachOwnerFirst(List<ObjectNode> pods) {
+    private static Sample oneOfEachOwnerFirst(Iterator<ObjectNode> pods) {
         List<ObjectNode> first = new ArrayList<>();
         List<ObjectNode> others = new ArrayList<>();
         Set<String> seen = new HashSet<>();
-        for (ObjectNode pod : pods) {
+        int total = 0;
+        for (; pods.hasNext(); total++) {
+            ObjectNode pod = pods.next();
             String owner = controller(pod);
             (owner.isEmpty() || seen.add(owner) ? first : others).add(pod);
+            if (total >= MAX_PODS) {
+                (others.isEmpty() ? first : others).removeLast();
+            }
         }
         first.addAll(others);
-        return first;
+        return new Sample(first, total);
     }
 
     private static String controller(ObjectNode pod) {

@@ -9,6 +9,7 @@ import io.jarnetes.apiserver.server.errors.Aggregate;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.kubemodel.Trees;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -103,10 +104,10 @@ public final class PodSecurity implements AdmissionPlugin {
                 warnOfIgnoredLabels(attributes, object, now);
             }
         } else if (tightened) {
-            List<ObjectNode> pods =
+            Iterator<ObjectNode> pods =
                     listers.list("", "pods", name).stream()
                             .filter(pod -> !config.exemptsRuntimeClassOf(pod))
-                            .toList();
+                            .iterator();
             ExistingPods.warnings(name, pods, enforced).forEach(attributes.warnings());
         }
     }

@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -34,8 +35,7 @@ public final class Encoder {
     private static final byte[] PARTIAL =
             ascii(
                     "{\"kind\":\"PartialObjectMetadata\",\"apiVersion\":\"meta.k8s.io/v1\",\"metadata\":");
-    private static final byte[] ROW_END = ascii("}");
-    private static final byte[] PARTIAL_END = ascii("}}");
+    private static final byte[] OBJECT_END = ascii("}");
     private static final byte[] NO_OBJECT = ascii("null}");
     private static final int RANGE_BYTES = 48;
 
@@ -123,9 +123,13 @@ public final class Encoder {
         if (listing.items() instanceof LazyItems) {
             return StreamedList.MEMORY_BYTES;
         }
-        boolean printed = accepted.form() == Form.TABLE && keptRows() != null;
+        // These forms consist of pieces of the stored JSON.
+        boolean pieces =
+                accepted.form() == Form.TABLE
+                        ? keptRows() != null
+                        : accepted.mediaType() == MediaType.JSON;
         return ListMemory.estimate(
-                listing.items(), printed ? Form.OBJECT : accepted.form(), accepted.mediaType());
+                listing.items(), pieces ? Form.OBJECT : accepted.form(), accepted.mediaType());
     }
 
     public Body list(Listing listing) {
@@ -144,7 +148,10 @@ public final class Encoder {
         return switch (accepted.form()) {
             case OBJECT -> jsonList(listing);
             case TABLE -> tableList(listing);
-            case PARTIAL, PARTIAL_LIST -> Pieces.of(plain(partialList(listing)));
+            case PARTIAL, PARTIAL_LIST ->
+                    accepted.mediaType() == MediaType.JSON
+                            ? jsonPartialList(listing)
+                            : Pieces.of(plain(partialList(listing)));
         };
     }
 
@@ -153,7 +160,10 @@ public final class Encoder {
         return switch (accepted.form()) {
             case OBJECT -> versions.encode(stored, accepted.mediaType());
             case TABLE -> plain(watchedTable(stored.tree(), firstTable));
-            case PARTIAL, PARTIAL_LIST -> plain(partial(stored.metadata()));
+            case PARTIAL, PARTIAL_LIST ->
+                    accepted.mediaType() == MediaType.JSON
+                            ? addPartial(stored, stored.metadataRange(), new Pieces()).whole()
+                            : plain(partial(stored.metadata()));
         };
     }
 
@@ -246,7 +256,25 @@ public final class Encoder {
                 head(definition.listKind(), definition.groupVersion().toString(), listing);
         list.putArray("items");
         // Go writes a custom list as a map: all keys are present, and sorted.
-        byte[] frame = GoJson.line(definition.custom() ? sorted(list) : list);
+        return withItems(definition.custom() ? sorted(list) : list, listing, versions::item);
+    }
+
+    private static Pieces jsonPartialList(Listing listing) {
+        ObjectNode list = head("PartialObjectMetadataList", "meta.k8s.io/v1", listing);
+        list.putArray("items");
+        return withItems(list, listing, (item, out) -> addPartial(item, item.metadataRange(), out));
+    }
+
+    private static Pieces addPartial(StoredObject object, StoredObject.Range metadata, Pieces out) {
+        out.add(PARTIAL);
+        out.add(object.json(), metadata.from(), metadata.end());
+        out.add(OBJECT_END);
+        return out;
+    }
+
+    private static Pieces withItems(
+            ObjectNode list, Listing listing, BiConsumer<StoredObject, Pieces> add) {
+        byte[] frame = GoJson.line(list);
         int middle = indexOf(frame, ITEMS) + ITEMS.length;
         Pieces out = new Pieces();
         out.add(frame, 0, middle);
@@ -256,7 +284,7 @@ public final class Encoder {
                 out.add(NEXT);
             }
             first = false;
-            versions.item(item, out);
+            add.accept(item, out);
         }
         out.add(frame, middle, frame.length);
         return out;
@@ -367,17 +395,12 @@ public final class Encoder {
             first = false;
             KeptRow row = forms.of(each, kind);
             row.text.write(now, out::add);
-            byte[] json = each.json();
             switch (include) {
                 case NONE -> out.add(NO_OBJECT);
-                case METADATA -> {
-                    out.add(PARTIAL);
-                    out.add(json, row.metadata.from(), row.metadata.end());
-                    out.add(PARTIAL_END);
-                }
+                case METADATA -> addPartial(each, row.metadata, out).add(OBJECT_END);
                 case OBJECT -> {
-                    out.add(json);
-                    out.add(ROW_END);
+                    out.add(each.json());
+                    out.add(OBJECT_END);
                 }
             }
         }

@@ -6,6 +6,7 @@ import io.jarnetes.apiserver.schema.codec.MediaType;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.server.storage.StoredObject;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
 import tools.jackson.databind.node.ObjectNode;
@@ -34,8 +35,9 @@ record YamlList(
             list.putArray("items");
             out.accept(codec.encode(list, MediaType.YAML));
         }
+        Iterator<StoredObject> left = items.iterator();
         for (int i = 0; i < items.size(); i++) {
-            ObjectNode item = versions.tree(items.get(i));
+            ObjectNode item = versions.tree(left.next());
             list.putArray("items").add(custom ? item : item.remove(List.of("kind", "apiVersion")));
             byte[] yaml = codec.encode(list, MediaType.YAML);
             String text = new String(yaml, ISO_8859_1);

@@ -24,7 +24,6 @@ import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import io.jarnetes.text.GoQuote;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -290,28 +289,32 @@ public final class GenericStore implements Store {
             DeleteOptions options,
             ListOptions which,
             AdmissionHook admission) {
-        List<StoredObject> deleted = new ArrayList<>();
         Listing found = list(context, which);
-        for (StoredObject each : found.items()) {
-            ObjectNode object = each.tree();
-            try {
-                remove(
-                        context.inNamespace(Meta.namespace(object)),
-                        Meta.name(object),
-                        options,
-                        admission);
-                deleted.add(each);
-            } catch (ApiException e) {
-                if (!e.is("NotFound")) {
-                    throw e;
-                }
+        return guard(
+                "",
+                () -> {
+                    found.items().forEach(each -> removeListed(context, each, options, admission));
+                    return found;
+                });
+    }
+
+    private void removeListed(
+            RequestContext context,
+            StoredObject listed,
+            DeleteOptions options,
+            AdmissionHook admission) {
+        ObjectNode metadata = listed.metadata();
+        try {
+            remove(
+                    context.inNamespace(metadata.path("namespace").asString("")),
+                    metadata.path("name").asString(""),
+                    options,
+                    admission);
+        } catch (ApiException e) {
+            if (!e.is("NotFound")) {
+                throw e;
             }
         }
-        return new Listing(
-                deleted,
-                found.resourceVersion(),
-                found.continueToken(),
-                found.remainingItemCount());
     }
 
     /** Names also come from the bodies of requests, and one with a slash would be another's key. */

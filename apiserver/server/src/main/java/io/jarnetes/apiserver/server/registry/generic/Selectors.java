@@ -10,11 +10,8 @@ import io.jarnetes.apiserver.server.storage.StoredObject;
 import io.jarnetes.kubemodel.LabelSelector;
 import io.jarnetes.kubemodel.syntax.LabelSelectorParser;
 import io.jarnetes.kubemodel.syntax.SelectorException;
-import java.util.Map;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Converts the selectors of a request to what storage looks for. */
 public final class Selectors {
@@ -40,16 +37,15 @@ public final class Selectors {
             }
             if (name != null && !name.isEmpty() && (!info.namespaced() || !space.isEmpty())) {
                 FieldSelector rest = fields.without("metadata.name");
-                return selection(info, storage, storage.key(space, name), true, labels, rest);
+                return selection(storage, storage.key(space, name), true, labels, rest);
             }
-            return selection(info, storage, storage.prefix(space), false, labels, fields);
+            return selection(storage, storage.prefix(space), false, labels, fields);
         } catch (SelectorException e) {
             throw ApiException.badRequest(String.valueOf(e.getMessage()));
         }
     }
 
     private static Selection selection(
-            ResourceInfo info,
             ResourceStorage storage,
             String key,
             boolean exact,
@@ -58,26 +54,21 @@ public final class Selectors {
         FieldSelector own = fields.without("metadata.name").without("metadata.namespace");
         if (storage.converts() && !own.isEverything()) {
             // Each version of a custom resource has its own fields.
-            return new Selection(
-                            key,
-                            exact,
-                            filter(info.fieldLabels(), labels, FieldSelector.EVERYTHING))
-                    .afterConversion(fieldFilter(info.fieldLabels(), fields));
+            return new Selection(key, exact, filter(labels, FieldSelector.EVERYTHING))
+                    .afterConversion(fieldFilter(fields));
         }
-        Selection.Field node = exact ? null : node(info, fields.exactly(NODE));
-        return new Selection(key, exact, filter(info.fieldLabels(), labels, fields), node);
+        Selection.Field node = exact ? null : node(fields.exactly(NODE));
+        return new Selection(key, exact, filter(labels, fields), node);
     }
 
     /**
      * The node that a selector names. Storage finds watches by it, because each kubelet watches
      * only its own pods.
      */
-    private static Selection.@Nullable Field node(ResourceInfo info, @Nullable String name) {
-        Function<ObjectNode, Map<String, String>> extract = info.fieldLabels()::values;
+    private static Selection.@Nullable Field node(@Nullable String name) {
         return name == null
                 ? null
-                : new Selection.Field(
-                        object -> object.fields(extract).getOrDefault(NODE, ""), name);
+                : new Selection.Field(object -> FieldLabels.value(object, NODE), name);
     }
 
     /**
@@ -89,7 +80,6 @@ public final class Selectors {
         try {
             Predicate<StoredObject> filter =
                     filter(
-                            known,
                             LabelSelectorParser.parse(options.labelSelector()),
                             known.check(FieldSelector.parse(options.fieldSelector())));
             return filter == null ? _ -> true : filter;
@@ -99,17 +89,16 @@ public final class Selectors {
     }
 
     private static @Nullable Predicate<StoredObject> filter(
-            FieldLabels known, LabelSelector labels, FieldSelector fields) {
+            LabelSelector labels, FieldSelector fields) {
         if (labels.isEverything() && fields.isEverything()) {
             return null;
         }
-        Predicate<StoredObject> byFields = fieldFilter(known, fields);
+        Predicate<StoredObject> byFields = fieldFilter(fields);
         return object ->
                 (labels.isEverything() || labels.matches(object.labels())) && byFields.test(object);
     }
 
-    private static Predicate<StoredObject> fieldFilter(FieldLabels known, FieldSelector fields) {
-        Function<ObjectNode, Map<String, String>> extract = known::values;
-        return object -> fields.isEverything() || fields.matches(object.fields(extract));
+    private static Predicate<StoredObject> fieldFilter(FieldSelector fields) {
+        return object -> fields.matches(field -> FieldLabels.value(object, field));
     }
 }

@@ -1,14 +1,13 @@
 package io.jarnetes.apiserver.server.registry.selectors;
 
+import io.jarnetes.apiserver.server.storage.StoredObject;
 import io.jarnetes.kubemodel.syntax.SelectorException;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** The fields by which a kind can be selected, and their values. */
 public final class FieldLabels {
@@ -126,46 +125,31 @@ public final class FieldLabels {
         return ours;
     }
 
-    /** The values of all fields of an object. */
-    public Map<String, String> values(ObjectNode object) {
-        Map<String, String> values = new LinkedHashMap<>();
-        JsonNode metadata = object.path("metadata");
-        values.put("metadata.name", metadata.path("name").asString(""));
-        values.put("metadata.namespace", metadata.path("namespace").asString(""));
-        if (names != null) {
-            names.forEach(name -> values.put(name, value(object, name)));
-        }
-        return values;
+    /** The value of a field that {@link #check} has accepted. */
+    public static String value(StoredObject object, String field) {
+        return object.field(field, each -> read(each, field));
     }
 
-    private static String value(ObjectNode object, String field) {
+    private static String read(StoredObject object, String field) {
         return switch (field) {
             case "spec.unschedulable", "spec.hostNetwork" ->
-                    Boolean.toString(at(object, field).asBoolean(false));
-            case "status.replicas" -> Long.toString(at(object, field).asLong(0));
-            case "status.successful" -> Long.toString(at(object, "status.succeeded").asLong(0));
+                    Boolean.toString(object.at(field).asBoolean(false));
+            case "status.replicas" -> Long.toString(object.at(field).asLong(0));
+            case "status.successful" -> Long.toString(object.at("status.succeeded").asLong(0));
             case "source" -> {
-                String component = at(object, "source.component").asString("");
+                String component = object.at("source.component").asString("");
                 yield component.isEmpty()
-                        ? at(object, "reportingComponent").asString("")
+                        ? object.at("reportingComponent").asString("")
                         : component;
             }
             case "status.podIPs" -> {
-                JsonNode ips = at(object, field);
+                JsonNode ips = object.at(field);
                 StringBuilder text = new StringBuilder();
                 ips.forEach(ip ->
                         text.append(text.isEmpty() ? "" : ",").append(ip.path("ip").asString("")));
                 yield text.toString();
             }
-            default -> at(object, field).asString("");
+            default -> object.at(field).asString("");
         };
-    }
-
-    private static JsonNode at(ObjectNode object, String path) {
-        JsonNode node = object;
-        for (String name : path.split("\\.")) {
-            node = node.path(name);
-        }
-        return node;
     }
 }

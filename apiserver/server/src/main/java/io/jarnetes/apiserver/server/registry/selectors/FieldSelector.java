@@ -3,7 +3,6 @@ package io.jarnetes.apiserver.server.registry.selectors;
 import io.jarnetes.kubemodel.syntax.SelectorException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -64,10 +63,10 @@ public record FieldSelector(List<Term> terms) {
                         .toList());
     }
 
-    /** Whether fields match; a missing one counts as empty. */
-    public boolean matches(Map<String, String> fields) {
+    /** Whether the fields match, whose values the function returns by name. */
+    public boolean matches(UnaryOperator<String> fields) {
         for (Term term : terms) {
-            boolean equal = fields.getOrDefault(term.field(), "").equals(term.value());
+            boolean equal = fields.apply(term.field()).equals(term.value());
             if (equal == term.negated()) {
                 return false;
             }

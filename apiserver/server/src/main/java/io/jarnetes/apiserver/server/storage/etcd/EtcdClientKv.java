@@ -148,6 +148,12 @@ public final class EtcdClientKv implements EtcdKv {
     }
 
     @Override
+    public Watch watchWithPrevious(String prefix, long start, Listener listener) {
+        WatchOptions options = WatchOptions.prefix(Keys.utf8(prefix)).withPrevious().from(start);
+        return client.watch().start(options, new Translator(listener))::close;
+    }
+
+    @Override
     public void requestProgress() {
         watches.forEach(WatchClient.Watch::requestProgress);
     }
@@ -212,7 +218,11 @@ public final class EtcdClientKv implements EtcdKv {
         @Override
         public void onEvents(long revision, List<WatchListener.Event> events) {
             List<EtcdKv.Event> translated =
-                    events.stream().map(e -> new EtcdKv.Event(e.deleted(), kv(e.kv()))).toList();
+                    events.stream()
+                            .map(e ->
+                                    new EtcdKv.Event(
+                                            e.deleted(), kv(e.kv()), kvOrNull(e.previous())))
+                            .toList();
             // The header's revision can be ahead of the events that a slow watch has received.
             long seen = translated.getLast().kv().modRevision();
             listener.onBatch(new Batch(translated, seen));

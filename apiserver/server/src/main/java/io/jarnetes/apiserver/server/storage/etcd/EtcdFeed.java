@@ -171,9 +171,7 @@ public final class EtcdFeed implements AutoCloseable {
         while (revision < wanted) {
             long left = deadline - System.nanoTime();
             if (left <= 0 || closed) {
-                throw new StorageException(
-                        StorageException.Kind.TOO_LARGE_REVISION,
-                        "Too large resource version: " + wanted + ", current: " + revision);
+                throw StorageException.tooLarge(wanted, revision);
             }
             askForProgress();
             awaitAdvance(wanted, Math.min(left, TimeUnit.MILLISECONDS.toNanos(50)));

@@ -40,8 +40,13 @@ public interface EtcdKv {
      * A change in a watch.
      *
      * @param kv for a deletion it has no value, and the modRevision is that of the deletion
+     * @param previous the state before, in {@link #watchWithPrevious}, unless it is compacted
      */
-    record Event(boolean deleted, Kv kv) {}
+    record Event(boolean deleted, Kv kv, @Nullable Kv previous) {
+        public boolean created() {
+            return !deleted && kv.version() == 1;
+        }
+    }
 
     /**
      * A message of a watch: events of one or several revisions, in order, or none (progress).
@@ -124,6 +129,9 @@ public interface EtcdKv {
      * @param start the first revision whose events are delivered
      */
     Watch watch(String prefix, long start, Listener listener);
+
+    /** The same with each key's previous state, and without reports of progress. */
+    Watch watchWithPrevious(String prefix, long start, Listener listener);
 
     /** Asks etcd to send the current revision to all watches; may be ignored. */
     void requestProgress();

@@ -58,4 +58,10 @@ public class StorageException extends RuntimeException {
     public final Kind kind() {
         return kind;
     }
+
+    public static StorageException tooLarge(long wanted, long current) {
+        return new StorageException(
+                Kind.TOO_LARGE_REVISION,
+                "Too large resource version: " + wanted + ", current: " + current);
+    }
 }
