@@ -9,6 +9,7 @@ import io.jarnetes.bench.controlplane.ChurnBench;
 import io.jarnetes.bench.controlplane.DefinitionsBench;
 import io.jarnetes.bench.controlplane.GrowthBench;
 import io.jarnetes.bench.controlplane.IdleBench;
+import io.jarnetes.bench.controlplane.LargeBench;
 import io.jarnetes.bench.controlplane.OperatorsBench;
 import io.jarnetes.bench.controlplane.PodsBench;
 import io.jarnetes.bench.controlplane.SchedulerBench;
@@ -144,6 +145,7 @@ final class Main {
             case "pods" -> PodsBench.run(run);
             case "growth" -> new GrowthBench(run).run();
             case "churn" -> new ChurnBench(run).run();
+            case "large" -> new LargeBench(run).run();
             case "definitions" -> new DefinitionsBench(run).run();
             case "backup" -> new BackupBench(run).run();
             case "streams" -> StreamsBench.run(run);

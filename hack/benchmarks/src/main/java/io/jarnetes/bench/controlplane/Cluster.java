@@ -29,6 +29,9 @@ abstract sealed class Cluster implements AutoCloseable
     private final int members;
     private final List<Child> children = new ArrayList<>();
 
+    private List<String> moreFlags = List.of();
+    private String maxHeap = "";
+
     private record Child(String program, Process process, Path log) {}
 
     interface Condition {
@@ -66,13 +69,24 @@ abstract sealed class Cluster implements AutoCloseable
         return !(this instanceof UpstreamCluster);
     }
 
+    /**
+     * Applies to all later starts.
+     *
+     * @param heap as for {@code -Xmx}; empty for the default
+     * @param flags for {@code up}, which passes them on to upstream's programs too
+     */
+    final void configure(String heap, List<String> flags) {
+        maxHeap = heap;
+        moreFlags = List.copyOf(flags);
+    }
+
     final List<String> up() {
         return up(run.programs().ours("up"));
     }
 
     final List<String> up(Contender program) {
         return Processes.plus(
-                program.command(),
+                Processes.plus(program.command(), moreFlags.toArray(String[]::new)),
                 "--data-dir=" + folder.resolve("data"),
                 "--ephemeral-ports",
                 "--members=" + members,
@@ -83,6 +97,9 @@ abstract sealed class Cluster implements AutoCloseable
     final Path spawn(String program, List<String> command) throws IOException {
         Path log = folder.resolve(program + "-" + children.size() + ".log");
         ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
+        if (!maxHeap.isEmpty()) {
+            builder.environment().merge("JAVA_TOOL_OPTIONS", " -Xmx" + maxHeap, String::concat);
+        }
         children.add(
                 new Child(
                         program,
@@ -174,18 +191,26 @@ abstract sealed class Cluster implements AutoCloseable
 
     /** The JVM of our simulated nodes isn't charged to upstream. */
     private double sum(LongToDoubleFunction ofProcess) throws IOException {
+        return sum(ofProcess, false);
+    }
+
+    final double sum(LongToDoubleFunction ofProcess, boolean withNodes) throws IOException {
         requireAlive();
         return children.stream()
-                .filter(child -> !child.program.equals("node"))
+                .filter(child -> withNodes || !child.program.equals("node"))
                 .mapToDouble(child -> ofProcess.applyAsDouble(child.process.pid()))
                 .sum();
     }
 
     /** Asks each program to stop before those that it depends on, and kills one that lingers. */
     final void stop() throws InterruptedException {
+        stop(STOP_SECONDS);
+    }
+
+    final void stop(long patienceSeconds) throws InterruptedException {
         for (Child child : children.reversed()) {
             child.process.destroy();
-            if (!child.process.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
+            if (!child.process.waitFor(patienceSeconds, TimeUnit.SECONDS)) {
                 Progress.say(child.program + " is slow to stop, and is killed");
                 child.process.destroyForcibly().waitFor();
             }

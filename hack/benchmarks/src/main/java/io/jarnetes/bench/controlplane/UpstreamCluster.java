@@ -41,7 +41,9 @@ final class UpstreamCluster extends Cluster {
             launch(commands, "node");
             // These are the checks of `up`.
             for (String program : CLIENTS) {
-                awaitObject(api, LEASES + program, _ -> true);
+                if (!commands.of(program).getFirst().contains("--leader-elect=false")) {
+                    awaitObject(api, LEASES + program, _ -> true);
+                }
             }
             for (int node = 0; node < nodes; node++) {
                 awaitObject(api, "/api/v1/nodes/node-" + node, READY.asPredicate());

@@ -1,6 +1,7 @@
 package io.jarnetes.bench.measure;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -14,8 +15,19 @@ import java.util.Map;
 public record HeapHistogram(Map<String, Long> objects, double mib) {
 
     public static HeapHistogram of(long pid) throws IOException, InterruptedException {
+        return parse(text(pid));
+    }
+
+    /** Also keeps the JVM's own table in a file. */
+    public static HeapHistogram of(long pid, Path file) throws IOException, InterruptedException {
+        String text = text(pid);
+        Files.writeString(file, text);
+        return parse(text);
+    }
+
+    private static String text(long pid) throws IOException, InterruptedException {
         String jcmd = Path.of(Programs.JAVA).resolveSibling("jcmd").toString();
-        return parse(Processes.output(List.of(jcmd, String.valueOf(pid), "GC.class_histogram")));
+        return Processes.output(List.of(jcmd, String.valueOf(pid), "GC.class_histogram"));
     }
 
     /** A class's line has its rank, objects, bytes and name. */

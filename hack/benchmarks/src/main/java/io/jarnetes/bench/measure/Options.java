@@ -38,8 +38,8 @@ public final class Options {
               --minutes N          for churn: its length; the limits are for the default of 60
               --rate N             for churn: the rounds in a minute
 
-            With flags but no area, all areas except churn are measured. The variable RESULTS names
-            another file.
+            With flags but no area, all areas except churn and large are measured. The variable
+            RESULTS names another file.
 
             areas:\
             """;

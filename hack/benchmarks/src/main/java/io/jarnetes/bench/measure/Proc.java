@@ -46,13 +46,22 @@ public final class Proc {
 
     /** Resident memory in MiB, mapped files included. */
     public static double rssMib(long pid) {
+        return mib(pid, "VmRSS");
+    }
+
+    /** Resident memory in MiB without mapped files, which the kernel can take back at any time. */
+    public static double anonymousMib(long pid) {
+        return mib(pid, "RssAnon");
+    }
+
+    private static double mib(long pid, String field) {
         return read(pid, "status")
                         .lines()
-                        .filter(line -> line.startsWith("VmRSS:"))
+                        .filter(line -> line.startsWith(field + ":"))
                         .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")))
                         .findFirst()
-                        .orElseThrow(
-                                () -> new IllegalStateException("process " + pid + " has no VmRSS"))
+                        .orElseThrow(() ->
+                                new IllegalStateException("process " + pid + " has no " + field))
                 / 1024.0;
     }
 

@@ -40,7 +40,10 @@ public enum Section {
     LARGE("storage", "large", "Storage: a large database"),
     RANGES("storage", "ranges", "Storage: ranges"),
     MAINTENANCE("storage", "shade", "Storage: compaction and defragmentation"),
-    CHURN("churn", "", "A cluster under churn");
+    CHURN("churn", "", "A cluster under churn"),
+    LARGE_BESIDE_UPSTREAM("large", "upstream", "A large cluster: beside upstream"),
+    LARGEST("large", "one", "A large cluster: in a heap of 4 GiB"),
+    LARGE_WITH_THREE("large", "three", "A large cluster: three members");
 
     private final String area;
     private final String part;
@@ -65,9 +68,9 @@ public enum Section {
         return heading;
     }
 
-    /** Whether a run of all areas has it. Churn would add an hour. */
+    /** Whether a run of all areas has it. Churn and large clusters would each add an hour. */
     public boolean byDefault() {
-        return this != CHURN;
+        return this != CHURN && !area.equals("large");
     }
 
     /** The command that measures only this section. */

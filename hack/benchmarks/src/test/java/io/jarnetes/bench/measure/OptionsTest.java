@@ -19,7 +19,13 @@ class OptionsTest {
     void areasAndPartsChooseSections() {
         String program = ProcessHandle.current().info().command().orElseThrow();
         assertThat(new Options(List.of("--check", "--peer", program)).sections())
-                .containsExactlyElementsOf(EnumSet.complementOf(EnumSet.of(Section.CHURN)));
+                .containsExactlyElementsOf(
+                        EnumSet.complementOf(
+                                EnumSet.of(
+                                        Section.CHURN,
+                                        Section.LARGE_BESIDE_UPSTREAM,
+                                        Section.LARGEST,
+                                        Section.LARGE_WITH_THREE)));
         assertThat(parse("cluster fail --check one").sections())
                 .containsExactly(Section.WRITES, Section.FAILOVER);
         assertThat(parse("pods,idle").areas()).containsExactly("pods", "idle");
