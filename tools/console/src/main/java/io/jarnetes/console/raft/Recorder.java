@@ -2,6 +2,7 @@ package io.jarnetes.console.raft;
 
 import io.jarnetes.base.BargingLock;
 import io.jarnetes.base.probe.ProbeEvent;
+import io.jarnetes.console.store.HeapShare;
 import io.jarnetes.inspect.writes.Requests;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -17,11 +18,11 @@ import org.jspecify.annotations.Nullable;
 /** The latest events. Rare kinds have their own ring, so that frequent ones don't displace them. */
 public final class Recorder implements Consumer<ProbeEvent>, Requests {
     /** A write makes about 25 events with three members. */
-    static final int MAX_EVENTS = 65_536;
+    static final int MAX_EVENTS = (int) (65_536 * HeapShare.factor());
 
     private static final int MAX_HEARTBEATS = 2_048;
     private static final int MAX_MILESTONES = 200;
-    private static final int MAX_REVISIONS = 8_192;
+    private static final int MAX_REVISIONS = MAX_EVENTS / 8;
 
     /**
      * @param seq counts all events from 1

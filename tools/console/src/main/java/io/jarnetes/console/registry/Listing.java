@@ -1,5 +1,6 @@
 package io.jarnetes.console.registry;
 
+import io.jarnetes.console.store.KeyTaker;
 import io.jarnetes.etcd.ctl.reader.Pair;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
 import io.jarnetes.inspect.salvage.Marks;
@@ -10,7 +11,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Folds keys, given in any order, into one page of one level of the tree. */
-final class Listing {
+final class Listing implements KeyTaker {
     private final String prefix;
     private final List<String> searched;
     private final String after;
@@ -56,23 +57,43 @@ final class Listing {
         this.limit = limit;
     }
 
-    void add(Pair pair) {
-        if (!matches(pair.key())) {
-            return;
+    @Override
+    public void add(Pair pair) {
+        if (matches(pair.key())) {
+            String folder = folder(pair.key());
+            addToChild(
+                    folder == null ? pair.key() : folder,
+                    folder == null ? pair : null,
+                    pair.deleted() ? 0 : 1,
+                    pair.revision());
         }
-        int live = pair.deleted() ? 0 : 1;
-        count += live;
+    }
+
+    @Override
+    public boolean addAll(String start, int keys, long revision) {
+        String folder = folder(start);
+        if (folder != null) {
+            addToChild(folder, null, keys, revision);
+        }
+        return folder != null;
+    }
+
+    private @Nullable String folder(String key) {
         // A leading slash belongs to the first name.
-        int slash = searched.isEmpty() ? pair.key().indexOf('/', Math.max(1, prefix.length())) : -1;
-        String key = slash < 0 ? pair.key() : pair.key().substring(0, slash + 1);
+        int slash = searched.isEmpty() ? key.indexOf('/', Math.max(1, prefix.length())) : -1;
+        return slash < 0 ? null : key.substring(0, slash + 1);
+    }
+
+    private void addToChild(String key, @Nullable Pair pair, int live, long revision) {
+        count += live;
         if (key.compareTo(after) <= 0
                 || (children.size() > limit && key.compareTo(children.lastKey()) > 0)) {
             return;
         }
         Child child = children.computeIfAbsent(key, _ -> new Child());
-        child.pair = slash < 0 ? pair : null;
+        child.pair = pair;
         child.count += live;
-        child.revision = Math.max(child.revision, pair.revision());
+        child.revision = Math.max(child.revision, revision);
         if (children.size() > limit + 1) {
             children.pollLastEntry();
         }

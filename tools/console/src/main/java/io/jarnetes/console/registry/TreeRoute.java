@@ -8,7 +8,6 @@ import io.jarnetes.console.http.Routes;
 import io.jarnetes.console.store.Commands;
 import io.jarnetes.console.store.Mirror;
 import io.jarnetes.console.store.State;
-import io.jarnetes.etcd.ctl.reader.Pair;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
 import io.jarnetes.inspect.salvage.SalvagedStore;
 import io.jarnetes.inspect.values.KeyText;
@@ -50,11 +49,8 @@ public record TreeRoute(StoreReader store, Mirror mirror, Commands commands) imp
         if (revision < state.compacted()) {
             throw Reads.compacted();
         }
-        List<Pair> known = mirror.keys(prefix, revision);
-        if (known == null) {
+        if (!mirror.keys(prefix, revision, listing)) {
             store.keys(prefix, revision, listing::add);
-        } else {
-            known.forEach(listing::add);
         }
         if (call.flag("deleted") && store instanceof SalvagedStore salvaged) {
             salvaged.deletions(prefix, revision, listing::add);

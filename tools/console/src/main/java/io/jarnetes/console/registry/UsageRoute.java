@@ -5,6 +5,7 @@ import io.jarnetes.console.http.Call;
 import io.jarnetes.console.http.Feature;
 import io.jarnetes.console.http.Routes;
 import io.jarnetes.console.store.Commands;
+import io.jarnetes.console.store.HeapShare;
 import io.jarnetes.console.store.Mirror;
 import io.jarnetes.etcd.ctl.reader.SnapshotReader;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
@@ -94,7 +95,7 @@ public final class UsageRoute implements Feature {
         try {
             tooLarge =
                     !(store instanceof SnapshotReader || store instanceof SalvagedStore)
-                            && store.size().inUse() > UNASKED_BYTES;
+                            && store.size().inUse() > UNASKED_BYTES * HeapShare.factor();
             measured = tooLarge && !asked ? null : measure(revision);
         } catch (RuntimeException e) {
             failed = e;

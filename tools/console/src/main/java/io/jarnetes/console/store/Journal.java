@@ -18,6 +18,7 @@ final class Journal {
 
     private final Deque<Entry> entries = new ArrayDeque<>();
     private final Deque<Entry> withValues = new ArrayDeque<>();
+    private final double share;
     private long nameChars;
     private long valueBytes;
     private long base;
@@ -53,7 +54,11 @@ final class Journal {
         }
     }
 
-    Journal(long base) {
+    /**
+     * @param share of the limits, up to 1
+     */
+    Journal(long base, double share) {
+        this.share = share;
         this.base = base;
         this.head = base;
     }
@@ -64,12 +69,12 @@ final class Journal {
         nameChars += entry.nameChars();
         valueBytes += entry.change.valueBytes();
         head = entry.revision();
-        while (entries.size() > MAX_WRITES || nameChars > MAX_NAME_CHARS) {
+        while (entries.size() > MAX_WRITES * share || nameChars > MAX_NAME_CHARS * share) {
             Entry oldest = entries.remove();
             nameChars -= oldest.nameChars();
             base = oldest.revision();
         }
-        while (valueBytes > MAX_VALUE_BYTES || withValues.size() > entries.size()) {
+        while (valueBytes > MAX_VALUE_BYTES * share || withValues.size() > entries.size()) {
             Entry oldest = withValues.remove();
             valueBytes -= oldest.change.valueBytes();
             oldest.change = oldest.change.withoutValues();

@@ -32,7 +32,7 @@ public final class Mirror {
 
     private final Requests requests;
     private KeyIndex keys = new KeyIndex();
-    private Journal journal = new Journal(0);
+    private Journal journal = new Journal(0, HeapShare.factor());
     private String status = LOADING;
     private @Nullable String message;
     private long revision;
@@ -55,7 +55,7 @@ public final class Mirror {
         keys = loaded;
         revision = at;
         compacted = compactedAt;
-        journal = new Journal(journalBase);
+        journal = new Journal(journalBase, HeapShare.factor());
         // By the clock, so that a tab also notices a restart of the console.
         epoch = Math.max(epoch + 1, System.currentTimeMillis());
     }
@@ -151,28 +151,31 @@ public final class Mirror {
     }
 
     /**
-     * The keys with a prefix as of a revision, in no order. They are found by undoing the later
+     * Passes on the keys with a prefix as of a revision. They are found by undoing the later
      * writes, so that a slider needn't ask etcd.
      *
-     * @return null if the journal doesn't reach that revision
+     * @return false if the journal doesn't reach that revision
      */
-    public synchronized @Nullable List<Pair> keys(String prefix, long at) {
-        if (at != revision && (!caughtUp() || at < journal.base() || at > revision)) {
-            return null;
-        }
+    public boolean keys(String prefix, long at, KeyTaker taker) {
         Map<String, KeyChange> firstLater = new HashMap<>();
-        journal.newestFirst().stream()
-                .takeWhile(entry -> entry.revision() > at)
-                .filter(entry -> entry.key().startsWith(prefix))
-                .forEach(entry -> firstLater.put(entry.key(), entry.change));
-        List<Pair> found = keys.below(prefix);
-        found.removeIf(pair -> pair.revision() > at);
+        List<KeyBlock> blocks;
+        synchronized (this) {
+            if (at != revision && (!caughtUp() || at < journal.base() || at > revision)) {
+                return false;
+            }
+            journal.newestFirst().stream()
+                    .takeWhile(entry -> entry.revision() > at)
+                    .filter(entry -> entry.key().startsWith(prefix))
+                    .forEach(entry -> firstLater.put(entry.key(), entry.change));
+            blocks = keys.below(prefix);
+        }
+        blocks.forEach(block -> block.passOn(prefix, at, taker));
         for (KeyChange change : firstLater.values()) {
             if (change.before() != null) {
-                found.add(change.before());
+                taker.add(change.before());
             }
         }
-        return found;
+        return true;
     }
 
     /** The deletions of keys that were gone at a revision, and whose values etcd still has. */

@@ -12,10 +12,10 @@ import org.junit.jupiter.api.Test;
 class JournalTest {
     @Test
     void oldWritesLoseTheirValuesBeforeTheyAreDropped() {
-        Journal journal = new Journal(0);
+        Journal journal = new Journal(0, 0.25);
         byte[] value = new byte[1 << 20];
         Author author = new Author("etcd", "", "none", false);
-        for (int revision = 1; revision <= Journal.MAX_WRITES + 5; revision++) {
+        for (int revision = 1; revision <= Journal.MAX_WRITES / 4 + 5; revision++) {
             journal.add(
                     new Journal.Entry(
                             new KeyChange(null, new Pair("k", value, 1, revision, revision, 0)),
@@ -25,9 +25,9 @@ class JournalTest {
         }
         assertThat(journal.base()).isEqualTo(5);
         assertThat(journal.newestFirst())
-                .hasSize(Journal.MAX_WRITES)
+                .hasSize(Journal.MAX_WRITES / 4)
                 .filteredOn(entry -> entry.change.valueBytes() > 0)
-                .hasSize(16)
-                .allMatch(entry -> entry.revision() > journal.head() - 16);
+                .hasSize(4)
+                .allMatch(entry -> entry.revision() > journal.head() - 4);
     }
 }

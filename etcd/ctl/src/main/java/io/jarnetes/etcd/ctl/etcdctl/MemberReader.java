@@ -8,6 +8,7 @@ import io.jarnetes.etcd.ctl.client.ClientConfig;
 import io.jarnetes.etcd.ctl.client.ClientException;
 import io.jarnetes.etcd.ctl.client.ClientLog;
 import io.jarnetes.etcd.ctl.client.Method;
+import io.jarnetes.etcd.ctl.client.ValuePages;
 import io.jarnetes.etcd.ctl.etcdctl.session.KeyRange;
 import io.jarnetes.etcd.ctl.etcdctl.session.Methods;
 import io.jarnetes.etcd.ctl.rpc.Deadline;
@@ -191,7 +192,7 @@ public final class MemberReader implements AutoCloseable {
                 RangeRequest.newBuilder()
                         .setKey(keys.keyBytes())
                         .setRangeEnd(keys.endBytes())
-                        .setLimit(PAGE_KEYS);
+                        .setLimit(ValuePages.size(PAGE_KEYS));
         long count = 0;
         RangeResponse page;
         do {

@@ -2,6 +2,7 @@ package io.jarnetes.etcd.ctl.reader;
 
 import com.google.protobuf.MessageLite;
 import io.jarnetes.etcd.ctl.client.Method;
+import io.jarnetes.etcd.ctl.client.ValuePages;
 import io.jarnetes.etcd.ctl.etcdctl.session.KeyRange;
 import io.jarnetes.etcd.ctl.etcdctl.session.Methods;
 import io.jarnetes.etcd.ctl.text.Bytes;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** The requests that read a running cluster, whichever member gets them. */
 abstract class RemoteReader implements StoreReader {
     private static final int PAGE_KEYS = 20_000;
-    private static final int PAGE_VALUES = 200;
+    private static final int PAGE_VALUES = ValuePages.size(200);
 
     abstract <R> R call(Method<R> method, MessageLite request);
 
