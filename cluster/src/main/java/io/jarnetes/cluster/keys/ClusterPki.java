@@ -59,7 +59,11 @@ public record ClusterPki(UpOptions options, CommandLines lines) {
     }
 
     public List<Profile> profiles(List<String> hosts) {
-        List<Profile> profiles = new ArrayList<>(Profiles.all(nodes(), hosts));
+        return profiles(nodes(), hosts);
+    }
+
+    private List<Profile> profiles(List<String> nodes, List<String> hosts) {
+        List<Profile> profiles = new ArrayList<>(Profiles.all(nodes, hosts));
         if (options.workers().enabled()) {
             profiles.addAll(Profiles.forWorkers());
         }
@@ -68,8 +72,13 @@ public record ClusterPki(UpOptions options, CommandLines lines) {
 
     /** See {@link PkiCheck}. */
     public List<PkiCheck.Fault> faults(boolean thorough) {
+        return faults(thorough, nodes());
+    }
+
+    /** Leaves out the files of all other nodes. */
+    public List<PkiCheck.Fault> faults(boolean thorough, List<String> nodes) {
         return new PkiCheck(directory(), lines.apiserverUrl(), thorough)
-                .faults(profiles(List.of()));
+                .faults(profiles(nodes, List.of()));
     }
 
     /** The faults in files that a component reads. */

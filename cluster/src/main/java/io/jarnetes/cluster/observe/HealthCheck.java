@@ -28,7 +28,8 @@ public record HealthCheck(Observer observer) {
 
     public List<ComponentHealth> rows() {
         UpOptions options = observer.options();
-        observer.prefetch(List.of(VERSION, ApiProbe.READY, Observer.NODES));
+        observer.prefetch(List.of(VERSION, ApiProbe.READY));
+        var _ = observer.nodeList();
         List<Supplier<ComponentHealth>> rows = new ArrayList<>();
         for (ObservedMember member : observer.members()) {
             rows.add(() -> member(member));
@@ -118,7 +119,7 @@ public record HealthCheck(Observer observer) {
     }
 
     private ComponentHealth nodes() {
-        if (!observer.get(Observer.NODES).ok()) {
+        if (!Observer.result(observer.nodeList()).ok()) {
             return ComponentHealth.of(NODES, Health.UNKNOWN, "", NONE);
         }
         int all = observer.options().nodes();

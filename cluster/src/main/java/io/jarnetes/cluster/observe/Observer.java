@@ -11,6 +11,7 @@ import io.jarnetes.cluster.network.ApiProbe;
 import io.jarnetes.cluster.text.EtcdRoot;
 import io.jarnetes.kubeclient.StoppedException;
 import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Node;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.text.UserException;
@@ -37,6 +38,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * One round of questions to a running cluster. It connects to a server when it first needs to, and
@@ -87,7 +90,10 @@ public final class Observer implements AutoCloseable {
 
     /** Observes the cluster that was last started on a data directory. */
     public static Observer of(Path dir) {
-        return of(dir, Load.stretch(ANSWER_LIMIT));
+        Remembered last = Remembered.read(dir);
+        CommandLines lines = CommandLines.ofLastStart(dir, last);
+        Duration limit = Load.stretch(Patience.of(lines).stretch(ANSWER_LIMIT));
+        return new Observer(last.lastStart(), lines, last.identity(), limit);
     }
 
     public static Observer of(Path dir, Duration limit) {
@@ -227,9 +233,36 @@ public final class Observer implements AutoCloseable {
         return getAgain(NODES + "/" + node + "/proxy/healthz").ok();
     }
 
-    /** Empty if the Nodes can't be listed. */
+    /** The Nodes' names, labels, specs and readiness; empty if they can't be listed. */
     public List<Node> nodes() {
-        return get(NODES).items().stream().map(node -> new Node(KubeObject.of(node))).toList();
+        return result(nodeList()).items().stream()
+                .map(node -> new Node(KubeObject.of(node)))
+                .toList();
+    }
+
+    /** The answer behind {@link #nodes}. */
+    public CompletableFuture<Answer> nodeList() {
+        return begin(
+                "node list",
+                () -> {
+                    ArrayNode items = Trees.object().arrayNode();
+                    Answer answer =
+                            new Pages(this::getAgain, Pages.USUAL_SIZE)
+                                    .forEach(NODES, node -> items.add(shortened(node)));
+                    if (answer.ok()) {
+                        answer.json().set("items", items);
+                    }
+                    return answer;
+                });
+    }
+
+    private static ObjectNode shortened(ObjectNode node) {
+        Trees.child(node, "metadata").retain("name", "labels");
+        Trees.child(node, "status")
+                .retain("conditions")
+                .withArrayProperty("conditions")
+                .removeIf(condition -> !Trees.text(condition, "type").equals("Ready"));
+        return node;
     }
 
     public List<ObservedMember> members() {

@@ -10,6 +10,7 @@ import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.Prompt;
 import io.jarnetes.cluster.network.ApiProbe;
 import io.jarnetes.cluster.observe.Observer;
+import io.jarnetes.cluster.observe.Patience;
 import io.jarnetes.cluster.observe.Readiness;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
@@ -54,7 +55,10 @@ public record ReadyWait(
             CompletableFuture<Void> stop,
             Progress shown,
             Consumer<Stall> notReady) {
-        try (StallWatch watch = new StallWatch(directory.path(), diagnoser, components, shown)) {
+        Patience patience = Patience.of(lines);
+        long pollNanos = patience.stretch(Duration.ofNanos(POLL_NANOS)).toNanos();
+        try (StallWatch watch =
+                new StallWatch(directory.path(), diagnoser, components, shown, patience)) {
             Stall causes = Stall.NONE;
             Instant since = launched;
             while (!stop.isDone()) {
@@ -62,7 +66,7 @@ public record ReadyWait(
                 CompletableFuture<Object> over =
                         CompletableFuture.anyOf(stop, components.failed(), change);
                 if (readyBefore(
-                        over, since, watch, causes.isEmpty() ? POLL_NANOS : BROKEN_POLL_NANOS)) {
+                        over, since, watch, causes.isEmpty() ? pollNanos : BROKEN_POLL_NANOS)) {
                     return true;
                 }
                 if (components.failed().isDone() && !stop.isDone()) {

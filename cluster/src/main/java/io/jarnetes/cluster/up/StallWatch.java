@@ -6,6 +6,7 @@ import io.jarnetes.cluster.advice.Finding;
 import io.jarnetes.cluster.components.Components;
 import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.Prompt;
+import io.jarnetes.cluster.observe.Patience;
 import io.jarnetes.cluster.timeout.ProgressTimeout;
 import io.jarnetes.cluster.timeout.StopSignal;
 import io.jarnetes.launcher.Progress;
@@ -40,6 +41,7 @@ public final class StallWatch implements Progress, AutoCloseable {
     private final Diagnoser diagnoser;
     private final Components components;
     private final Progress shown;
+    private final Patience patience;
     private final Set<String> passed = ConcurrentHashMap.newKeySet();
     private final StopSignal signal = new StopSignal();
     private final Semaphore diagnoses = new Semaphore(CONCURRENT_DIAGNOSES);
@@ -51,7 +53,13 @@ public final class StallWatch implements Progress, AutoCloseable {
     private volatile Stall causes = Stall.NONE;
     private CompletableFuture<Stall> change = new CompletableFuture<>();
 
-    StallWatch(Path dir, Diagnoser diagnoser, Components components, Progress shown) {
+    StallWatch(
+            Path dir,
+            Diagnoser diagnoser,
+            Components components,
+            Progress shown,
+            Patience patience) {
+        this.patience = patience;
         this.dir = dir;
         this.diagnoser = diagnoser;
         this.components = components;
@@ -106,7 +114,8 @@ public final class StallWatch implements Progress, AutoCloseable {
             return;
         }
         ProgressTimeout timeout = newTimeout();
-        for (long classes = loadedClasses(); signal.pause(PAUSE); classes = loadedClasses()) {
+        Duration pause = patience.stretch(PAUSE);
+        for (long classes = loadedClasses(); signal.pause(pause); classes = loadedClasses()) {
             // A diagnosis loads classes too, which mustn't delay the one that confirms it.
             boolean wasStalled = stalled;
             stalled = (loadedClasses() - classes) * Load.slowdown() < CLASSES_OF_PROGRESS;
@@ -122,7 +131,8 @@ public final class StallWatch implements Progress, AutoCloseable {
     }
 
     private ProgressTimeout newTimeout() {
-        return new ProgressTimeout(STALL_LIMIT, () -> passed.size() + loadedClasses());
+        return new ProgressTimeout(
+                patience.stretch(STALL_LIMIT), () -> passed.size() + loadedClasses());
     }
 
     private synchronized void consider(List<Finding> found) {

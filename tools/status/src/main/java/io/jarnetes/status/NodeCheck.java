@@ -15,6 +15,7 @@ import java.util.Set;
 
 /** Finds simulated nodes that aren't ready, and reasons why no node can take a new Pod. */
 record NodeCheck(Evidence seen, Findings found) {
+    private static final int MOST_SHOWN = 10;
 
     /**
      * @param selector the node selector that admission gives a new Pod
@@ -40,7 +41,7 @@ record NodeCheck(Evidence seen, Findings found) {
         }
         if (open.isEmpty()) {
             if (!obstacles.isEmpty()) {
-                notePending(String.join(", ", obstacles));
+                notePending(firstFew(", ", obstacles));
             }
         } else if (!selector.isEmpty()
                 && Collections.disjoint(open, seen.api().nodesWith(selector))) {
@@ -68,11 +69,23 @@ record NodeCheck(Evidence seen, Findings found) {
         if (!causes.isEmpty()) {
             found.add(
                     Kind.NODE_UNREADY.of(
-                            String.join("; ", causes),
+                            firstFew("; ", causes),
                             List.of(
                                     "no Pod is scheduled there; like a kubelet, a simulated node registers when it starts"),
                             List.of(Command.jarnetes("member", "restart", Switches.NODES))));
         }
+    }
+
+    /** Joins remarks about nodes, of which there may be a thousand. */
+    static String firstFew(String separator, List<String> remarks) {
+        int more = remarks.size() - MOST_SHOWN;
+        return more <= 0
+                ? String.join(separator, remarks)
+                : String.join(separator, remarks.subList(0, MOST_SHOWN))
+                        + separator
+                        + "and "
+                        + more
+                        + " more";
     }
 
     static String obstacle(String node, Taint taint) {

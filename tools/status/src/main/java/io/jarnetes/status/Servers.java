@@ -10,7 +10,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -57,18 +56,18 @@ final class Servers {
                                     ? "of an unknown fault"
                                     : workload + " doesn't serve it";
                 };
-        String detail =
-                lacksNode(backend)
-                        ? backend.nodes().entrySet().stream()
-                                .flatMap(node ->
-                                        node.getValue().stream()
-                                                .map(taint ->
-                                                        NodeCheck.obstacle(node.getKey(), taint)))
-                                .collect(Collectors.joining(", "))
-                        : backend.detail();
+        String detail = lacksNode(backend) ? obstacles(backend) : backend.detail();
         return reason
                 + (detail.isEmpty() ? "" : " (" + detail + ")")
                 + (backend.blocked() ? "; a webhook that can't answer blocks its start" : "");
+    }
+
+    private static String obstacles(Backend backend) {
+        List<String> all = new ArrayList<>();
+        backend.nodes()
+                .forEach((node, taints) ->
+                        taints.forEach(taint -> all.add(NodeCheck.obstacle(node, taint))));
+        return NodeCheck.firstFew(", ", all);
     }
 
     private static boolean lacksNode(Backend backend) {

@@ -3,6 +3,7 @@ package io.jarnetes.status.live;
 import io.jarnetes.cluster.network.Answer;
 import io.jarnetes.cluster.observe.LeaderLease;
 import io.jarnetes.cluster.observe.Observer;
+import io.jarnetes.cluster.observe.Pages;
 import io.jarnetes.cluster.observe.UpstreamTexts;
 import io.jarnetes.cluster.observe.UpstreamTexts.Refuser;
 import io.jarnetes.kubemodel.KubeObject;
@@ -15,6 +16,8 @@ import io.jarnetes.kubemodel.objects.Node;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.status.Backend;
 import io.jarnetes.status.Backend.State;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -26,6 +29,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Looks for the Pods and the workload behind one Service. */
 record Backends(Observer observer, String namespace, String service) {
+    private static final Comparator<Pod> CLOSENESS =
+            Comparator.comparing(Pod::ready).thenComparing(pod -> !pod.bound());
+
     private static final List<String> KINDS =
             List.of("deployment", "statefulset", "daemonset", "replicaset");
 
@@ -65,7 +71,14 @@ record Backends(Observer observer, String namespace, String service) {
     }
 
     Backend find() {
-        List<Answer> needed = new ArrayList<>(List.of(definition(), observer.get(core("pods"))));
+        JsonNode labels = Trees.at(definition().json(), "spec", "selector");
+        LabelSelector selector =
+                labels.isEmpty() ? LabelSelector.NOTHING : LabelSelector.ofLabels(labels);
+        List<Answer> needed = new ArrayList<>(List.of(definition()));
+        List<Pod> best = new ArrayList<>();
+        if (!labels.isEmpty()) {
+            needed.add(findPod(selector, best));
+        }
         List<Workload> workloads = new ArrayList<>();
         for (String kind : KINDS) {
             needed.add(observer.get(apps(kind)));
@@ -81,18 +94,29 @@ record Backends(Observer observer, String namespace, String service) {
                 .filter(answer -> !answer.ok())
                 .findFirst()
                 .map(failed -> stuck("", "a list has failed: " + failed.text()))
-                .orElseGet(() -> among(workloads));
+                .orElseGet(() -> among(workloads, selector, best.stream().findFirst()));
     }
 
-    private Backend among(List<Workload> workloads) {
-        JsonNode labels = Trees.at(definition().json(), "spec", "selector");
-        LabelSelector selector =
-                labels.isEmpty() ? LabelSelector.NOTHING : LabelSelector.ofLabels(labels);
-        Optional<Pod> best =
-                observer.get(core("pods")).items().stream()
-                        .map(each -> new Pod(KubeObject.of(each)))
-                        .filter(pod -> pod.active() && selector.matches(pod))
-                        .max(Comparator.comparing(Pod::ready).thenComparing(pod -> !pod.bound()));
+    /** Leaves the selected Pod that is closest to serving in {@code best}. */
+    private Answer findPod(LabelSelector selector, List<Pod> best) {
+        String path =
+                core("pods?labelSelector=")
+                        + URLEncoder.encode(selector.toString(), StandardCharsets.UTF_8);
+        return new Pages(observer::getAgain, Pages.USUAL_SIZE)
+                .forEach(
+                        path,
+                        tree -> {
+                            Pod pod = new Pod(KubeObject.of(tree));
+                            if (pod.active()
+                                    && (best.isEmpty()
+                                            || CLOSENESS.compare(pod, best.getFirst()) > 0)) {
+                                best.clear();
+                                best.add(pod);
+                            }
+                        });
+    }
+
+    private Backend among(List<Workload> workloads, LabelSelector selector, Optional<Pod> best) {
         return workloads.stream()
                 .filter(each -> selector.matches(Trees.map(each.template(), "metadata", "labels")))
                 .min(Comparator.comparing(Workload::scaledToZero))

@@ -31,12 +31,11 @@ record LiveApi(Observer observer, Policy policy) implements ApiFacts {
             "/apis/apiregistration.k8s.io/v1/apiservices?labelSelector=%21kube-aggregator.kubernetes.io%2Fautomanaged";
     private static final String UNSCHEDULED =
             "/api/v1/pods?limit=20&fieldSelector=spec.nodeName%3D";
-    static final List<String> PATHS =
-            List.of(HealthPaths.DAMAGE, API_SERVICES, UNSCHEDULED, Webhooks.CRDS);
+    static final List<String> PATHS = List.of(HealthPaths.DAMAGE, API_SERVICES, UNSCHEDULED);
 
     @Override
     public boolean answers() {
-        return observer.get(Observer.NODES).code() != 0;
+        return Observer.result(observer.nodeList()).code() != 0;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.jarnetes.status.live;
 
 import io.jarnetes.cluster.components.CommandLines;
+import io.jarnetes.cluster.components.Switches;
 import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.EarlierCopies;
 import io.jarnetes.cluster.directory.ExtraArgs;
@@ -42,6 +43,7 @@ import java.util.stream.Stream;
 record LiveCluster(Observer observer, Path dir, Policy policy) implements ClusterFacts {
 
     private static final int PROBE_BYTES = 64 * 1024;
+    private static final int MAX_VERIFIED_NODES = 50;
 
     @Override
     public Setup setup() {
@@ -139,12 +141,27 @@ record LiveCluster(Observer observer, Path dir, Policy policy) implements Cluste
 
     @Override
     public List<PkiCheck.Fault> certificateFaults(boolean thorough) {
-        List<PkiCheck.Fault> faults = thorough ? pki().faults(true) : Observer.result(quickCheck());
+        List<PkiCheck.Fault> faults = Observer.result(quickCheck());
+        if (thorough && faults.isEmpty()) {
+            faults = pki().faults(true, suspectedNodes());
+        }
         // Check again, in case a key and its certificate were being replaced.
         for (PkiCheck.Fault fault : faults) {
             pki().directory().awaitReplacement(fault.owner());
         }
         return faults.isEmpty() ? faults : pki().faults(true);
+    }
+
+    /** The nodes whose signatures are worth verifying. For a thousand, that would take seconds. */
+    private List<String> suspectedNodes() {
+        List<String> all = pki().nodes();
+        if (all.size() <= MAX_VERIFIED_NODES
+                || ended().stream()
+                        .anyMatch(entry -> entry.status().name().equals(Switches.NODES))) {
+            return all;
+        }
+        return new HealthCheck(observer)
+                .unreadyNodes().stream().filter(all::contains).limit(MAX_VERIFIED_NODES).toList();
     }
 
     CompletableFuture<List<PkiCheck.Fault>> quickCheck() {

@@ -34,6 +34,7 @@ public final class LiveFacts {
             var _ = new LiveCluster(observer, dir, policy).quickCheck();
             observer.prefetch(LiveApi.PATHS);
             observer.prefetch(Webhooks.PATHS);
+            var _ = new Webhooks(observer, policy).conversions();
             Diagnosis diagnosis = Diagnosis.of(of(observer, policy, outside, copies), prompt);
             if (!policy.explains()) {
                 diagnosis.dropExplanations();

@@ -78,6 +78,10 @@ record Owners(Observer observer) {
                 }
             }
         }
+        // The garbage collector ignores Events, of which there may be several for each Pod.
+        if (Set.of("", "events.k8s.io").contains(Trees.name(group))) {
+            paths.remove("events");
+        }
         return List.copyOf(paths.values());
     }
 

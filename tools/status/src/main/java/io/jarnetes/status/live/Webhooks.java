@@ -3,6 +3,7 @@ package io.jarnetes.status.live;
 import io.jarnetes.cluster.directory.Policy;
 import io.jarnetes.cluster.network.Answer;
 import io.jarnetes.cluster.observe.Observer;
+import io.jarnetes.cluster.observe.Pages;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.dial.SocketDialer;
 import io.jarnetes.status.Webhook;
@@ -10,8 +11,11 @@ import io.jarnetes.status.Webhook.Obstacle;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
@@ -31,7 +35,13 @@ record Webhooks(Observer observer, Policy policy) {
                     MUTATING_BINDINGS,
                     GROUP + "validatingadmissionpolicybindings");
 
-    static final String CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+    /**
+     * A schema of 1 MB is a tree of about 8 MB, and the console runs this in the cluster's heap.
+     */
+    private static final int CRDS_PER_PAGE =
+            Math.clamp(Runtime.getRuntime().maxMemory() / (64 << 20), 1, Pages.USUAL_SIZE);
+
+    private static final String CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 
     private static final String ON_LOOPBACK = "https://(localhost|127\\.0\\.0\\.1):(\\d+)(/.*)?";
 
@@ -53,17 +63,32 @@ record Webhooks(Observer observer, Policy policy) {
 
     List<Webhook> ofCrds() {
         List<Webhook> all = new ArrayList<>();
-        for (ObjectNode crd : observer.get(CRDS).items()) {
-            Set<String> versions = new HashSet<>(Trees.texts(crd, "status", "storedVersions"));
-            Trees.items(crd, "spec", "versions").stream()
-                    .filter(each -> Trees.flag(each, "served"))
-                    .forEach(each -> versions.add(Trees.text(each, "name")));
-            JsonNode conversion = Trees.at(crd, "spec", "conversion");
-            if (versions.size() > 1 && Trees.text(conversion, "strategy").equals("Webhook")) {
-                all.add(check("crd", Trees.name(crd), conversion.path("webhook"), true));
-            }
-        }
+        Observer.result(conversions())
+                .forEach((crd, webhook) -> all.add(check("crd", crd, webhook, true)));
         return all;
+    }
+
+    /** The conversion webhooks that are in use, by the names of their CRDs. */
+    CompletableFuture<Map<String, JsonNode>> conversions() {
+        return observer.begin(
+                "conversions",
+                () -> {
+                    Map<String, JsonNode> all = new LinkedHashMap<>();
+                    new Pages(observer::getAgain, CRDS_PER_PAGE)
+                            .forEach(CRDS, crd -> addConversion(crd, all));
+                    return all;
+                });
+    }
+
+    private static void addConversion(ObjectNode crd, Map<String, JsonNode> all) {
+        Set<String> versions = new HashSet<>(Trees.texts(crd, "status", "storedVersions"));
+        Trees.items(crd, "spec", "versions").stream()
+                .filter(each -> Trees.flag(each, "served"))
+                .forEach(each -> versions.add(Trees.text(each, "name")));
+        JsonNode conversion = Trees.at(crd, "spec", "conversion");
+        if (versions.size() > 1 && Trees.text(conversion, "strategy").equals("Webhook")) {
+            all.put(Trees.name(crd), conversion.path("webhook"));
+        }
     }
 
     private Webhook check(String kind, String owner, JsonNode tree, boolean needed) {
