@@ -10,7 +10,6 @@ import io.jarnetes.kubeclient.ReconcileLoop;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.StoppedException;
 import io.jarnetes.kubeclient.Tasks;
-import io.jarnetes.kubeclient.http.ClientLoop;
 import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
@@ -48,6 +47,7 @@ final class NodeAgent implements AutoCloseable {
     private final Clock monotonic;
     private final Log log;
     private final ApiClient client;
+    private final ApiClient podClient;
     private final EventRecorder events;
     private final NodeAddresses addresses;
     private final NodeStatus nodeStatus;
@@ -69,7 +69,7 @@ final class NodeAgent implements AutoCloseable {
             SimulatedNode node,
             SimulatedNodesConfig config,
             LogServer logServer,
-            ClientLoop network,
+            NodeCommons commons,
             ScheduledExecutorService timer,
             ServerTime time,
             Log log,
@@ -84,10 +84,12 @@ final class NodeAgent implements AutoCloseable {
         this.monotonic = time.monotonic();
         this.log = log.with("node", node.name());
         this.client =
-                ApiClient.connect(node.kubeconfig(), "kubelet/" + version + " (jarnetes)", network);
+                ApiClient.connect(
+                        node.kubeconfig(), "kubelet/" + version + " (jarnetes)", commons.network());
+        this.podClient = client.withSharedLimit(commons.podTurns());
         this.events =
                 new EventRecorder(
-                        client,
+                        client.withSharedLimit(commons.eventTurns()),
                         EventRecorder.Style.CORE,
                         "kubelet",
                         node.name(),
@@ -114,6 +116,7 @@ final class NodeAgent implements AutoCloseable {
                         Resource.PODS,
                         Resource.PODS.path(),
                         "fieldSelector=spec.nodeName%3D" + node.name(),
+                        commons.parts(),
                         log,
                         supervisor);
         this.admission = new PodAdmission(pods, checks, () -> new Node(nodeStatus.read()));
@@ -287,7 +290,7 @@ final class NodeAgent implements AutoCloseable {
 
     private Optional<KubeObject> find(Resource resource, String namespace, String name) {
         try {
-            return client.find(resource, namespace, name);
+            return podClient.find(resource, namespace, name);
         } catch (ApiException e) {
             String message = String.valueOf(e.getMessage());
             // The Node authorizer may learn of a binding a moment later than the node.
@@ -314,7 +317,7 @@ final class NodeAgent implements AutoCloseable {
     }
 
     private void write(KubeObject pod, ObjectNode status) {
-        client.submit(
+        podClient.submit(
                 Resource.PODS.path(pod, "status"),
                 ApiClient.Patch.MERGE,
                 Json.of(
@@ -327,7 +330,7 @@ final class NodeAgent implements AutoCloseable {
     private void remove(KubeObject pod) {
         ObjectNode options = ApiClient.onlyUid(pod.uid());
         options.put("gracePeriodSeconds", 0);
-        client.delete(Resource.PODS.path(pod), options);
+        podClient.delete(Resource.PODS.path(pod), options);
     }
 
     @Override

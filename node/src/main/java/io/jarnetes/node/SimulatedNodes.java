@@ -6,7 +6,6 @@ import io.jarnetes.base.Watchdog;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubeclient.Tasks;
 import io.jarnetes.kubeclient.component.RunningComponent;
-import io.jarnetes.kubeclient.http.ClientLoop;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -65,7 +64,7 @@ public final class SimulatedNodes extends RunningComponent {
                                 log),
                         log);
         Supervisor supervisor = nodes.supervisor;
-        ClientLoop network = new ClientLoop();
+        NodeCommons commons = new NodeCommons();
         try {
             for (SimulatedNodesConfig.SimulatedNode node : config.nodes()) {
                 nodes.agents.add(
@@ -73,7 +72,7 @@ public final class SimulatedNodes extends RunningComponent {
                                 node,
                                 config,
                                 nodes.logs,
-                                network,
+                                commons,
                                 nodes.heartbeats,
                                 time,
                                 log,

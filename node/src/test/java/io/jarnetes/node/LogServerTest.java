@@ -14,6 +14,7 @@ import io.jarnetes.kubeclient.FakeStore;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.TestObjects;
 import io.jarnetes.kubeclient.informers.Informer;
+import io.jarnetes.kubeclient.informers.PartTable;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.net.client.RemoteRequest;
@@ -70,6 +71,7 @@ class LogServerTest {
                     Resource.PODS,
                     Resource.PODS.path(),
                     "",
+                    new PartTable(),
                     Log.none(),
                     new Supervisor(Log.none(), store::failed));
     private final NodeLogs logs = new NodeLogs("node-0", client, pods, true, clock, null);

@@ -2,6 +2,7 @@ package io.jarnetes.kubeclient;
 
 import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.base.metrics.RestClientMetrics;
+import io.jarnetes.kubeclient.http.Body;
 import io.jarnetes.kubeclient.http.ClientLoop;
 import io.jarnetes.kubeclient.http.ClientRequest;
 import io.jarnetes.kubeclient.http.ClientResponse;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -53,6 +55,12 @@ public final class ApiClient implements AutoCloseable {
         }
     }
 
+    /** Reads the body of a successful response. */
+    @FunctionalInterface
+    public interface BodyReader<T> {
+        T read(InputStream body) throws IOException;
+    }
+
     /**
      * A controller may have a thousand pods to create or bind. More requests at once wouldn't get
      * that done sooner, but would delay everybody else's by seconds, including the renewals of
@@ -72,6 +80,8 @@ public final class ApiClient implements AutoCloseable {
         /** Closes the connection. */
         OWNER,
         DERIVED,
+        /** Shares its limit with other clients. */
+        POOLED,
         /** Its writes don't count in the {@link WriteLoad}, or Events would wait for each other. */
         EVENTS
     }
@@ -82,7 +92,7 @@ public final class ApiClient implements AutoCloseable {
     private final Duration timeout;
     private final RestClientMetrics metrics;
     private final Use use;
-    private final Semaphore turns = new Semaphore(MAX_IN_FLIGHT, true);
+    private final Semaphore turns;
 
     private ApiClient(
             Transport http,
@@ -91,6 +101,18 @@ public final class ApiClient implements AutoCloseable {
             Duration timeout,
             RestClientMetrics metrics,
             Use use) {
+        this(http, login, userAgent, timeout, metrics, use, new Semaphore(MAX_IN_FLIGHT, true));
+    }
+
+    private ApiClient(
+            Transport http,
+            Login login,
+            String userAgent,
+            Duration timeout,
+            RestClientMetrics metrics,
+            Use use,
+            Semaphore turns) {
+        this.turns = turns;
         this.http = http;
         this.login = login;
         this.userAgent = userAgent;
@@ -148,8 +170,15 @@ public final class ApiClient implements AutoCloseable {
         return new ApiClient(http, login, userAgent, timeout, metrics, Use.DERIVED);
     }
 
+    /** The same client, whose requests and Events each take one of these permits while they run. */
+    public ApiClient withSharedLimit(Semaphore shared) {
+        return new ApiClient(http, login, userAgent, timeout, metrics, Use.POOLED, shared);
+    }
+
     ApiClient forEvents() {
-        return new ApiClient(http, login, userAgent, timeout, metrics, Use.EVENTS);
+        return use == Use.POOLED
+                ? new ApiClient(http, login, userAgent, timeout, metrics, Use.EVENTS, turns)
+                : new ApiClient(http, login, userAgent, timeout, metrics, Use.EVENTS);
     }
 
     /** The same client, which adds these headers to its requests, as for impersonation. */
@@ -320,6 +349,30 @@ public final class ApiClient implements AutoCloseable {
      * @param limit how long to wait for the headers of the response
      */
     public InputStream stream(String path, String accept, Duration limit) {
+        return open(path, accept, limit, code -> metrics.count("GET", code));
+    }
+
+    /**
+     * Reads a response of any size while it arrives. The time limit applies to each wait for more
+     * of it, not to the whole.
+     */
+    public <T> T list(String path, String accept, BodyReader<T> reader) {
+        long start = System.nanoTime();
+        awaitTurn(http.listTurns());
+        try (Body body = open(path, accept, timeout, code -> metrics.ended("GET", code, start))) {
+            body.limitSilence(timeout);
+            return reader.read(body);
+        } catch (IOException e) {
+            if (Thread.currentThread().isInterrupted()) {
+                throw new StoppedException();
+            }
+            throw ApiException.unreachable("GET " + path, e);
+        } finally {
+            http.listTurns().release();
+        }
+    }
+
+    private Body open(String path, String accept, Duration limit, IntConsumer onCode) {
         ClientRequest request = request("GET", path, accept, JSON_TYPE, null);
         HttpStream response;
         int code = RestClientMetrics.NO_RESPONSE;
@@ -327,13 +380,14 @@ public final class ApiClient implements AutoCloseable {
             response = ApiResponses.await(http.stream(request), "GET " + path, limit);
             code = response.code();
         } finally {
-            metrics.count("GET", code);
+            onCode.accept(code);
         }
         login.answered(response.code());
         if (response.successful()) {
             return response.body();
         }
-        try (InputStream body = response.body()) {
+        try (Body body = response.body()) {
+            body.limitSilence(limit);
             throw ApiResponses.failure(
                     response.code(), response.retryAfterSeconds(), body.readAllBytes());
         } catch (IOException e) {
@@ -386,7 +440,7 @@ public final class ApiClient implements AutoCloseable {
         int code = RestClientMetrics.NO_RESPONSE;
         // The wait for a turn counts, as the wait for client-go's rate limiter does.
         long start = System.nanoTime();
-        awaitTurn();
+        awaitTurn(turns);
         boolean counts = !method.equals("GET") && use != Use.EVENTS;
         if (counts) {
             writes().begin();
@@ -425,7 +479,7 @@ public final class ApiClient implements AutoCloseable {
         return http.writes();
     }
 
-    private void awaitTurn() {
+    private static void awaitTurn(Semaphore turns) {
         try {
             turns.acquire();
         } catch (InterruptedException e) {

@@ -1,6 +1,9 @@
 package io.jarnetes.kubemodel;
 
+import java.io.InputStream;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -40,6 +43,16 @@ public final class Json {
         } catch (JacksonException e) {
             throw new IllegalArgumentException("not JSON: " + e.getOriginalMessage(), e);
         }
+    }
+
+    /** A parser with the limits of {@link #parse}. */
+    public static JsonParser parser(byte[] text) {
+        return GoJson.FACTORY.createParser(ObjectReadContext.empty(), text);
+    }
+
+    /** A parser with the limits of {@link #parse}. Closing it closes the stream. */
+    public static JsonParser parser(InputStream text) {
+        return GoJson.FACTORY.createParser(ObjectReadContext.empty(), text);
     }
 
     private static ObjectNode object(JsonNode node, int length) {

@@ -1,19 +1,22 @@
 package io.jarnetes.kubeclient.http;
 
 import io.netty.channel.Channel;
+import io.netty.handler.codec.http2.Http2StreamChannel;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The body of a response, read while it arrives. The event loop adds parts and one thread reads
  * them. More is taken from the network only when that thread has read all parts.
  */
-final class Body extends InputStream {
+public final class Body extends InputStream {
 
     /** A message from the event loop to the reader. */
     private sealed interface Part {}
@@ -24,14 +27,25 @@ final class Body extends InputStream {
 
     private record Failure(IOException cause) implements Part {}
 
+    private static final byte[] EMPTY = {};
+
     private final Channel channel;
     private final LinkedBlockingQueue<Part> parts = new LinkedBlockingQueue<>();
-    private byte[] current = new byte[0];
+    private byte[] current = EMPTY;
     private int at;
     private @Nullable Part last;
+    private @Nullable Duration silenceLimit;
+
+    /** Used only on the event loop. */
+    private boolean complete;
 
     Body(Channel channel) {
         this.channel = channel;
+    }
+
+    /** Makes a read fail if nothing arrives for this long. */
+    public void limitSilence(Duration limit) {
+        silenceLimit = limit;
     }
 
     void add(byte[] bytes) {
@@ -41,6 +55,7 @@ final class Body extends InputStream {
     }
 
     void end() {
+        complete = true;
         parts.add(new End());
     }
 
@@ -69,13 +84,20 @@ final class Body extends InputStream {
         return number;
     }
 
+    @Override
+    public int available() {
+        return current.length - at;
+    }
+
     /** Moves on to the next part; returns false at the end. */
     private boolean next() throws IOException {
+        // An idle watch should not hold its last event.
+        current = EMPTY;
+        at = 0;
         Part part = last == null ? take() : last;
         return switch (part) {
             case Bytes bytes -> {
                 current = bytes.bytes;
-                at = 0;
                 yield true;
             }
             case End end -> {
@@ -96,7 +118,16 @@ final class Body extends InputStream {
                 return there;
             }
             channel.read();
-            return parts.take();
+            Duration limit = silenceLimit;
+            if (limit == null) {
+                return parts.take();
+            }
+            Part next = parts.poll(limit.toMillis(), TimeUnit.MILLISECONDS);
+            return next != null
+                    ? next
+                    : new Failure(
+                            new IOException(
+                                    "the response stalled for " + limit.toMillis() + " ms"));
         } catch (RejectedExecutionException e) {
             // The client is closed, so no more parts will arrive.
             Part there = parts.poll();
@@ -109,6 +140,16 @@ final class Body extends InputStream {
 
     @Override
     public void close() {
-        PooledConnection.close(channel);
+        try {
+            channel.eventLoop()
+                    .execute(() -> {
+                        // A connection of HTTP/1.1 may be serving its next request by now.
+                        if (!complete || channel instanceof Http2StreamChannel) {
+                            channel.close();
+                        }
+                    });
+        } catch (RejectedExecutionException e) {
+            // The event loop has ended, and has closed the channel.
+        }
     }
 }

@@ -5,6 +5,7 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClientLoop {
 
+    /** Each list may fill a flow-control window, and a thousand nodes list at the same time. */
+    private static final int MAX_LISTS = 16;
+
+    private final Semaphore listTurns = new Semaphore(MAX_LISTS, true);
     private @Nullable EventLoopGroup group;
     private int users;
     private final WriteLoad writes = new WriteLoad();
@@ -21,6 +26,10 @@ public final class ClientLoop {
     /** The writes of all its clients. */
     public WriteLoad writes() {
         return writes;
+    }
+
+    Semaphore listTurns() {
+        return listTurns;
     }
 
     /** Counts another user, who must call {@link #release} once. */

@@ -1,14 +1,12 @@
 package io.jarnetes.kubeclient.http;
 
-import java.io.InputStream;
-
 /**
  * The headers of a response, and its body as it arrives. Closing the body ends the request.
  *
  * @param code the HTTP status code
  * @param retryAfterSeconds from the header Retry-After; 0 for none
  */
-public record HttpStream(int code, int retryAfterSeconds, InputStream body) {
+public record HttpStream(int code, int retryAfterSeconds, Body body) {
 
     /** Whether the code is 2xx. */
     public boolean successful() {

@@ -23,6 +23,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -98,6 +99,11 @@ public final class Transport implements AutoCloseable {
     /** The writes of all clients that share its network thread. */
     public WriteLoad writes() {
         return shared.writes();
+    }
+
+    /** Limits the streamed lists of all clients that share its network thread. */
+    public Semaphore listTurns() {
+        return shared.listTurns();
     }
 
     /** The server's host and port, as its URL has them. */

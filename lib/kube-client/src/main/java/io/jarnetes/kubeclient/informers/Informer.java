@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -80,6 +81,9 @@ public final class Informer implements Activity, AutoCloseable {
         }
     }
 
+    private static final int CALLS_PER_TURN = 1000;
+    private static final long PAUSE_NANOS = 100_000;
+
     private final Resource resource;
     private final Reflector reflector;
     private final Log log;
@@ -103,6 +107,7 @@ public final class Informer implements Activity, AutoCloseable {
     /**
      * @param path of the list, without a query
      * @param query selectors, such as {@code fieldSelector=spec.nodeName%3Dnode-0}; may be empty
+     * @param parts shared by the informers of one program
      * @param supervisor ends the program if the informer can't go on
      */
     public Informer(
@@ -110,9 +115,10 @@ public final class Informer implements Activity, AutoCloseable {
             Resource resource,
             String path,
             String query,
+            PartTable parts,
             Log log,
             Supervisor supervisor) {
-        this(client, resource, path, query, Reflector.Content.OBJECTS, log, supervisor);
+        this(client, resource, path, query, Reflector.Content.OBJECTS, parts, log, supervisor);
     }
 
     private Informer(
@@ -121,20 +127,26 @@ public final class Informer implements Activity, AutoCloseable {
             String path,
             String query,
             Reflector.Content content,
+            PartTable parts,
             Log log,
             Supervisor supervisor) {
         this.resource = resource;
         this.log = log;
         this.supervisor = supervisor;
-        this.reflector = new Reflector(client, resource, path, query, content, log, new Store());
-        indexes.put("namespace", new ObjectIndex(object -> List.of(object.namespace())));
+        this.reflector =
+                new Reflector(client, resource, path, query, content, parts, log, new Store());
     }
 
     /** An informer that reads only the metadata of objects. */
     public static Informer ofMetadata(
-            ApiClient client, Resource resource, String path, Log log, Supervisor supervisor) {
+            ApiClient client,
+            Resource resource,
+            String path,
+            PartTable parts,
+            Log log,
+            Supervisor supervisor) {
         return new Informer(
-                client, resource, path, "", Reflector.Content.METADATA, log, supervisor);
+                client, resource, path, "", Reflector.Content.METADATA, parts, log, supervisor);
     }
 
     public Resource resource() {
@@ -198,11 +210,26 @@ public final class Informer implements Activity, AutoCloseable {
         delivery.lock();
         try {
             handlers.add(handler);
-            list().forEach(handler::added);
+            forEachYielding(list(), handler::added);
         } finally {
             delivery.unlock();
         }
         return this;
+    }
+
+    /**
+     * Virtual threads aren't preempted. Handling a long list takes seconds, in which the thread
+     * that renews a Lease might get no processor.
+     */
+    private static <T> void forEachYielding(List<T> items, Consumer<T> action) {
+        int done = 0;
+        for (T item : items) {
+            action.accept(item);
+            if (++done % CALLS_PER_TURN == 0) {
+                // Unlike Thread.yield, this lets the carrier take work from any queue.
+                LockSupport.parkNanos(PAUSE_NANOS);
+            }
+        }
     }
 
     /** Adds an index, which also covers the objects that are there already. */
@@ -286,7 +313,9 @@ public final class Informer implements Activity, AutoCloseable {
     }
 
     public List<KubeObject> list(String namespace) {
-        return byIndex("namespace", namespace);
+        // Built on first use, because many informers never need it.
+        return index("namespace", object -> List.of(object.namespace()))
+                .byIndex("namespace", namespace);
     }
 
     /** The objects for which the index gave this value. */
@@ -321,6 +350,15 @@ public final class Informer implements Activity, AutoCloseable {
     private final class Store implements Reflector.Sink {
         /** The calls of handlers that the present change has caused. */
         private final List<Runnable> calls = new ArrayList<>();
+
+        @Override
+        public KubeObject reuse(KubeObject listed) {
+            return get(listed.key()).filter(known -> sameVersion(known, listed)).orElse(listed);
+        }
+
+        private static boolean sameVersion(KubeObject one, KubeObject other) {
+            return one.resourceVersion().equals(other.resourceVersion());
+        }
 
         @Override
         public void replace(List<KubeObject> current) {
@@ -365,7 +403,7 @@ public final class Informer implements Activity, AutoCloseable {
                 } finally {
                     lock.unlock();
                 }
-                calls.forEach(Runnable::run);
+                forEachYielding(calls, Runnable::run);
             } finally {
                 calls.clear();
                 delivery.unlock();
@@ -374,7 +412,7 @@ public final class Informer implements Activity, AutoCloseable {
 
         private void put(KubeObject object) {
             KubeObject before = objects.get(object.key());
-            if (before != null && before.resourceVersion().equals(object.resourceVersion())) {
+            if (before != null && sameVersion(before, object)) {
                 return;
             }
             if (before != null && replaces(object, before)) {

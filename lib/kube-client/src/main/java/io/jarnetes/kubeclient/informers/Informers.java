@@ -21,6 +21,7 @@ public final class Informers implements AutoCloseable {
     private final Supervisor supervisor;
     private final Map<Resource, Informer> informers = new LinkedHashMap<>();
     private final Map<Resource, Informer> metadata = new LinkedHashMap<>();
+    private final PartTable parts = new PartTable();
     private boolean closed;
 
     /**
@@ -40,7 +41,8 @@ public final class Informers implements AutoCloseable {
             throw new StoppedException();
         }
         return informers.computeIfAbsent(
-                resource, r -> new Informer(client, r, r.path(), "", log, supervisor).start());
+                resource,
+                r -> new Informer(client, r, r.path(), "", parts, log, supervisor).start());
     }
 
     /**
@@ -74,7 +76,9 @@ public final class Informers implements AutoCloseable {
                 ? whole
                 : metadata.computeIfAbsent(
                         resource,
-                        r -> Informer.ofMetadata(client, r, r.path(), log, supervisor).start());
+                        r ->
+                                Informer.ofMetadata(client, r, r.path(), parts, log, supervisor)
+                                        .start());
     }
 
     /** The informers of whole objects that were requested so far. */

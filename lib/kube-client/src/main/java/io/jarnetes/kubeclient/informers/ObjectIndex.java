@@ -3,16 +3,17 @@ package io.jarnetes.kubeclient.informers;
 import io.jarnetes.kubemodel.KubeObject;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Objects by values computed from them; guarded by the lock of the informer that owns it. */
 final class ObjectIndex {
 
     private final Function<KubeObject, Collection<String>> values;
-    private final Map<String, Map<String, KubeObject>> objects = new HashMap<>();
+    private final Map<String, Set<KubeObject>> objects = new HashMap<>();
 
     ObjectIndex(Function<KubeObject, Collection<String>> values) {
         this.values = values;
@@ -20,15 +21,16 @@ final class ObjectIndex {
 
     void add(KubeObject object) {
         for (String value : values.apply(object)) {
-            objects.computeIfAbsent(value, v -> new LinkedHashMap<>()).put(object.key(), object);
+            objects.computeIfAbsent(value, v -> new LinkedHashSet<>()).add(object);
         }
     }
 
+    /** Takes the same instance that was added. */
     void remove(KubeObject object) {
         for (String value : values.apply(object)) {
-            Map<String, KubeObject> found = objects.get(value);
+            Set<KubeObject> found = objects.get(value);
             if (found != null) {
-                found.remove(object.key());
+                found.remove(object);
                 if (found.isEmpty()) {
                     objects.remove(value);
                 }
@@ -37,7 +39,7 @@ final class ObjectIndex {
     }
 
     List<KubeObject> get(String value) {
-        Map<String, KubeObject> found = objects.get(value);
-        return found == null ? List.of() : List.copyOf(found.values());
+        Set<KubeObject> found = objects.get(value);
+        return found == null ? List.of() : List.copyOf(found);
     }
 }

@@ -27,6 +27,9 @@ final class Reflector implements Runnable, AutoCloseable {
 
     /** Receives the objects. */
     interface Sink {
+        /** The object that the sink has in the same version, or else the given one. */
+        KubeObject reuse(KubeObject listed);
+
         void replace(List<KubeObject> current);
 
         void changed(KubeObject object);
@@ -57,6 +60,7 @@ final class Reflector implements Runnable, AutoCloseable {
     }
 
     private static final Duration HEAD_TIMEOUT = Duration.ofSeconds(60);
+    private static final String PAGE_LIMIT = "&limit=5000";
     private static final int WATCH_SECONDS = 300;
     private static final long FIRST_BACKOFF_MILLIS = 20;
     private static final long LAST_BACKOFF_MILLIS = 10_000;
@@ -74,7 +78,7 @@ final class Reflector implements Runnable, AutoCloseable {
     private final Content content;
     private final Log log;
     private final Sink sink;
-    private final SharedParts parts = new SharedParts();
+    private final PartTable parts;
     private final Semaphore retries = new Semaphore(0);
     private volatile boolean closed;
     private boolean listed;
@@ -88,6 +92,7 @@ final class Reflector implements Runnable, AutoCloseable {
             String path,
             String query,
             Content content,
+            PartTable parts,
             Log log,
             Sink sink) {
         this.client = client;
@@ -95,6 +100,7 @@ final class Reflector implements Runnable, AutoCloseable {
         this.path = path;
         this.query = query;
         this.content = content;
+        this.parts = parts;
         this.log = log;
         this.sink = sink;
     }
@@ -199,25 +205,37 @@ final class Reflector implements Runnable, AutoCloseable {
     /**
      * The first list may come from a cache that is behind. Later ones ask for the newest state,
      * because an older one would bring back objects whose deletion the handlers have seen.
+     *
+     * <p>A server ends each response after a minute, and ignores a limit for the first kind of
+     * list. So the second kind, in pages, also follows a first list that was cut off.
      */
     private String list() {
-        String oldest = listed ? "" : "0";
-        ObjectNode list =
-                client.get(
-                        path + "?resourceVersion=" + oldest + (query.isEmpty() ? "" : "&" + query),
-                        content.ofList);
-        listed = true;
         List<KubeObject> objects = new ArrayList<>();
-        for (JsonNode item : list.path("items")) {
-            if (item instanceof ObjectNode object) {
-                objects.add(taken(object));
-            }
+        JsonNode metadata =
+                page(listed ? "resourceVersion=" + PAGE_LIMIT : "resourceVersion=0", objects);
+        while (!Trees.text(metadata, "continue").isEmpty()) {
+            String token = Resource.escape(Trees.text(metadata, "continue"));
+            metadata = page("continue=" + token + PAGE_LIMIT, objects);
         }
-        String version = KubeObject.of(list).resourceVersion();
+        String version = Trees.text(metadata, "resourceVersion");
         sink.replace(objects);
         sink.reached(version);
         delivered = version;
         return version;
+    }
+
+    /** Adds the objects of one response, and returns its metadata. */
+    private JsonNode page(String options, List<KubeObject> objects) {
+        return client.list(
+                path + "?" + options + (query.isEmpty() ? "" : "&" + query),
+                content.ofList,
+                body -> {
+                    listed = true;
+                    return ListItems.read(
+                            body,
+                            new CompactTrees(parts),
+                            item -> objects.add(sink.reuse(taken(item))));
+                });
     }
 
     /**
@@ -225,14 +243,12 @@ final class Reflector implements Runnable, AutoCloseable {
      * PartialObjectMetadata.
      */
     private KubeObject taken(ObjectNode object) {
-        if (object.path("metadata") instanceof ObjectNode metadata) {
-            metadata.remove("managedFields");
-        }
+        CompactTrees trees = new CompactTrees(parts);
         if (content == Content.METADATA || !object.has("kind")) {
-            object.put("apiVersion", resource.apiVersion()).put("kind", resource.kind());
+            object.set("apiVersion", trees.text(resource.apiVersion()));
+            object.set("kind", trees.text(resource.kind()));
         }
-        parts.share(object);
-        return KubeObject.of(object);
+        return KubeObject.of(trees.freeze(object));
     }
 
     /** Watches until the stream ends; returns the version from which to continue. */
@@ -247,7 +263,7 @@ final class Reflector implements Runnable, AutoCloseable {
                         + (query.isEmpty() ? "" : "&" + query);
         String version = from;
         try (InputStream body = client.stream(address, content.ofWatch, HEAD_TIMEOUT);
-                WatchLines lines = new WatchLines(body, this::skip)) {
+                WatchLines lines = new WatchLines(body, parts, this::skip)) {
             stream = body;
             failing = false;
             if (closed) {

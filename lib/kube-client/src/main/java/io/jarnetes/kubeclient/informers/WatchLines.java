@@ -2,82 +2,110 @@ package io.jarnetes.kubeclient.informers;
 
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.JsonCut;
+import io.jarnetes.kubemodel.Trees;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Reads the events of a watch: one JSON object on each line. Other lines are skipped. */
 final class WatchLines implements AutoCloseable {
 
-    private static final int BUFFER_BYTES = 16 * 1024;
+    private static final int MAX_BUFFER_BYTES = 16 * 1024;
+    private static final byte[] EMPTY = {};
 
     /** Far more than the largest object that etcd takes, with every byte escaped. */
     static final int MAX_LINE_BYTES = 32 << 20;
 
-    /** Informers don't keep these. */
+    /** Informers don't keep these, and cutting them is faster than a parser's skipping. */
     private static final JsonCut MANAGED_FIELDS =
             new JsonCut("object", "metadata", "managedFields");
 
     private final InputStream in;
     private final Consumer<String> onUnreadable;
-    private final byte[] buffer = new byte[BUFFER_BYTES];
-    private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+    private final PartTable parts;
+    private byte[] buffer = EMPTY;
     private int at;
-    private int end;
 
     /**
      * @param onUnreadable receives the reason for each line that is skipped
      */
-    WatchLines(InputStream in, Consumer<String> onUnreadable) {
+    WatchLines(InputStream in, PartTable parts, Consumer<String> onUnreadable) {
+        this.parts = parts;
         this.onUnreadable = onUnreadable;
         this.in = in;
     }
 
     /**
-     * Waits for the next event.
+     * Waits for the next event. Its object comes from {@link CompactTrees#readApiObject}.
      *
      * @return null when the stream has ended
      */
     @Nullable ObjectNode next() throws IOException {
-        line.reset();
-        while (true) {
-            if (at == end) {
-                at = 0;
-                end = in.read(buffer);
-                if (end < 0) {
-                    end = 0;
-                    return null;
-                }
-            }
+        ByteArrayOutputStream line = new ByteArrayOutputStream(0);
+        while (at < buffer.length || fill()) {
             int start = at;
-            while (at < end && buffer[at] != '\n') {
+            while (at < buffer.length && buffer[at] != '\n') {
                 at++;
             }
             line.write(buffer, start, Math.min(at - start, MAX_LINE_BYTES - line.size()));
-            if (at < end) {
+            if (at < buffer.length) {
                 at++;
-                ObjectNode event = line.size() == 0 ? null : parse();
+                ObjectNode event = line.size() == 0 ? null : parse(line);
                 if (event != null) {
                     return event;
                 }
-                line.reset();
+                line = new ByteArrayOutputStream(0);
             }
         }
+        return null;
     }
 
-    private @Nullable ObjectNode parse() {
+    /** Waits without a buffer, because a program may have a thousand idle watches. */
+    private boolean fill() throws IOException {
+        buffer = EMPTY;
+        at = 0;
+        int first = in.read();
+        if (first < 0) {
+            return false;
+        }
+        int more = Math.min(in.available(), MAX_BUFFER_BYTES);
+        buffer = new byte[1 + more];
+        buffer[0] = (byte) first;
+        return in.readNBytes(buffer, 1, more) == more;
+    }
+
+    private @Nullable ObjectNode parse(ByteArrayOutputStream line) {
         if (line.size() == MAX_LINE_BYTES) {
             onUnreadable.accept("it is longer than " + MAX_LINE_BYTES + " bytes");
             return null;
         }
-        try {
-            return Json.parse(MANAGED_FIELDS.apply(line.toByteArray()));
-        } catch (IllegalArgumentException e) {
-            // The parser's message may quote a part of a Secret.
+        ObjectNode event = event(MANAGED_FIELDS.apply(line.toByteArray()));
+        if (event == null) {
             onUnreadable.accept("it is not a JSON object, or is nested too deeply");
+        }
+        return event;
+    }
+
+    private @Nullable ObjectNode event(byte[] json) {
+        try (JsonParser parser = Json.parser(json)) {
+            if (parser.nextToken() != JsonToken.START_OBJECT) {
+                return null;
+            }
+            CompactTrees trees = new CompactTrees(parts);
+            ObjectNode event = Trees.object();
+            for (String name = parser.nextName(); name != null; name = parser.nextName()) {
+                boolean object = parser.nextToken() == JsonToken.START_OBJECT;
+                event.set(name, object ? trees.readApiObject(parser) : trees.read(parser));
+            }
+            return parser.nextToken() == null ? event : null;
+        } catch (JacksonException e) {
+            // The parser's message may quote a part of a Secret.
             return null;
         }
     }

@@ -2,8 +2,8 @@
  * Local copies of resources. An {@link Informer} keeps the copy of one resource and calls handlers,
  * {@link Informers} manages all informers of a program, and a {@link Reflector} lists and watches.
  *
- * <p>Objects from an informer are shared and must not be changed. Threads: each informer has a
- * thread, on which its handlers run; handlers must only enqueue.
+ * <p>Objects from an informer are immutable, and share their equal parts ({@link CompactTrees}).
+ * Threads: each informer has a thread, on which its handlers run; handlers must only enqueue.
  */
 @NullMarked
 package io.jarnetes.kubeclient.informers;

@@ -71,6 +71,7 @@ class ReflectorTest {
                                 Resource.PODS,
                                 "/pods",
                                 "",
+                                new PartTable(),
                                 log,
                                 new Supervisor(log, failure -> {}))) {
             informer.start();
@@ -80,7 +81,7 @@ class ReflectorTest {
             Request again = requests.take();
             assertThat(again.query()).contains("watch=1", "resourceVersion=7");
             assertThat(again.nanos() - throttled.nanos()).isGreaterThanOrEqualTo(1_000_000_000);
-            assertThat(requests.take().query()).isEqualTo("resourceVersion=");
+            assertThat(requests.take().query()).isEqualTo("resourceVersion=&limit=5000");
             Eventually.until(
                     "an error in the log",
                     () -> output.toString(UTF_8).matches("(?s)E.*Failed to watch.*refused.*"));

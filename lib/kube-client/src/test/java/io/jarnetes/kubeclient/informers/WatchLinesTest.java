@@ -16,7 +16,9 @@ class WatchLinesTest {
 
     private WatchLines lines(String text) {
         return new WatchLines(
-                new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), skipped::add);
+                new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
+                new PartTable(),
+                skipped::add);
     }
 
     @Test

@@ -1,0 +1,31 @@
+package io.jarnetes.node;
+
+import io.jarnetes.kubeclient.http.ClientLoop;
+import io.jarnetes.kubeclient.informers.PartTable;
+import java.util.concurrent.Semaphore;
+
+/**
+ * What the clients of a program's nodes share. Each still has its own connection and credentials.
+ *
+ * @param podTurns limits the requests for running Pods
+ * @param eventTurns limits the writes of Events
+ */
+record NodeCommons(ClientLoop network, PartTable parts, Semaphore podTurns, Semaphore eventTurns) {
+
+    /**
+     * A thousand nodes could have five thousand requests in the server at once, and every Lease
+     * would wait behind them. Heartbeats and the status of Nodes need no turn.
+     */
+    private static final int POD_TURNS = 32;
+
+    /** A Pod has more Events than changes of its status, and they mustn't fall behind. */
+    private static final int EVENT_TURNS = 2 * POD_TURNS;
+
+    NodeCommons() {
+        this(
+                new ClientLoop(),
+                new PartTable(),
+                new Semaphore(POD_TURNS, true),
+                new Semaphore(EVENT_TURNS, true));
+    }
+}
