@@ -88,6 +88,9 @@ public final class Swap {
                                     .forEach(folder ->
                                             writer.useUsualFolder(
                                                     String.valueOf(folder.getFileName()))));
+            if (disk.exists(HeapFile.path(dir))) {
+                disk.delete(HeapFile.path(dir));
+            }
             disk.deleteDirectory(pending.resolve(NEW));
             disk.deleteDirectory(pending);
             disk.syncDirectory(dir);

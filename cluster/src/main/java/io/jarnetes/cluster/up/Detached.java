@@ -1,6 +1,7 @@
 package io.jarnetes.cluster.up;
 
 import io.jarnetes.base.Failure;
+import io.jarnetes.base.Heap;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.cluster.directory.DataDirectory;
@@ -39,6 +40,9 @@ public final class Detached {
 
     /** Names the file of the {@link StartOutcome}, in the data directory. */
     static final String PROPERTY = "jarnetes.detached";
+
+    /** The exit status of {@code -XX:+ExitOnOutOfMemoryError}. */
+    private static final int OUT_OF_MEMORY = 3;
 
     private static final String ERROR = "up: ";
     private static final long LOOK_NANOS = 20_000_000;
@@ -157,6 +161,16 @@ public final class Detached {
                             .printf(
                                     "%sthe control plane has ended with status %d; its logs are in %s%n",
                                     ERROR, process.exitValue(), DataDirectory.logs(dir));
+                }
+                if (process.exitValue() == OUT_OF_MEMORY) {
+                    String larger = Heap.setting(2 * Heap.ofThisProcess().sizeBytes());
+                    invocation
+                            .err()
+                            .println(
+                                    ERROR
+                                            + "not enough memory; set "
+                                            + larger
+                                            + " or more, and start again");
                 }
                 return Math.max(1, process.exitValue());
             }

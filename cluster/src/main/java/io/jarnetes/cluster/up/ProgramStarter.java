@@ -1,6 +1,7 @@
 package io.jarnetes.cluster.up;
 
 import io.jarnetes.apiserver.server.KubeApiserver;
+import io.jarnetes.apiserver.server.capacity.Stored;
 import io.jarnetes.apiserver.server.lab.LabSettings;
 import io.jarnetes.apiserver.server.lab.TestOverrides;
 import io.jarnetes.base.Invocation;
@@ -22,6 +23,7 @@ import io.jarnetes.scheduler.KubeScheduler;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -58,6 +60,16 @@ final class ProgramStarter {
     /** A live list of the programs that run, with the latest start last. */
     List<Program> running() {
         return running;
+    }
+
+    /** What the API server holds; empty unless it runs. */
+    Optional<Stored> stored() {
+        for (Program program : running) {
+            if (program instanceof KubeApiserver server) {
+                return server.storage().map(Stored::in);
+            }
+        }
+        return Optional.empty();
     }
 
     /** The tests' tokens and redirects, which outlast a restart of the API server. */

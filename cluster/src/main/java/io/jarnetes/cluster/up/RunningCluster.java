@@ -1,6 +1,7 @@
 package io.jarnetes.cluster.up;
 
 import io.jarnetes.base.Failure;
+import io.jarnetes.base.Heap;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.cluster.components.CommandLines;
@@ -62,6 +63,7 @@ public final class RunningCluster implements AutoCloseable {
     private final MemberStarts starts;
     private final @Nullable StaticPods staticPods;
     private final ProgramStarter starter;
+    private final HeapRecord heapRecord;
 
     /** Ends shortly after the start. Until then, only the most urgent controllers run. */
     private final CompletableFuture<Void> headStart = new CompletableFuture<>();
@@ -128,6 +130,8 @@ public final class RunningCluster implements AutoCloseable {
                         time,
                         progress);
         this.starter = new ProgramStarter(parts);
+        this.heapRecord =
+                new HeapRecord(directory.path(), Heap.ofThisProcess()::sizeBytes, starter::stored);
     }
 
     /**
@@ -135,6 +139,7 @@ public final class RunningCluster implements AutoCloseable {
      */
     void start() {
         try {
+            heapRecord.check().ifPresent(progress::notice);
             run(plan.notReady(), plan.from() != null || !directory.isFresh());
         } catch (RuntimeException | Error e) {
             stopAll();
@@ -307,6 +312,7 @@ public final class RunningCluster implements AutoCloseable {
         synchronized (directory) {
             directory.ready(EnvFile.text(this));
         }
+        heapRecord.start();
         wasReady.complete(null);
     }
 
@@ -382,6 +388,7 @@ public final class RunningCluster implements AutoCloseable {
     }
 
     private void stopAll() {
+        heapRecord.close();
         if (staticPods != null) {
             staticPods.close();
         }

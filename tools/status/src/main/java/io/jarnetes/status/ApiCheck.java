@@ -1,6 +1,8 @@
 package io.jarnetes.status;
 
+import io.jarnetes.apiserver.server.capacity.Shortage;
 import io.jarnetes.cluster.advice.Cures;
+import io.jarnetes.cluster.advice.Finding;
 import io.jarnetes.cluster.text.Command;
 import io.jarnetes.status.ApiFacts.DamagedRole;
 import io.jarnetes.status.Webhook.Obstacle;
@@ -109,5 +111,21 @@ record ApiCheck(Evidence seen, Findings found, Servers servers) {
                 seen,
                 "bring its server back. If you can't, {} switches conversion off, but a write then loses the fields that differ between the versions",
                 off);
+    }
+
+    /**
+     * There are no commands: only the user knows which objects can go, or how much memory is free.
+     */
+    void memory() {
+        seen.api().memoryShortage().map(ApiCheck::fullMemory).ifPresent(found::add);
+    }
+
+    private static Finding fullMemory(Shortage shortage) {
+        return Kind.MEMORY_FULL.of(
+                shortage.cause() + ": " + shortage.content(),
+                List.of(
+                        "new objects are refused; reading, deleting and scaling down still work",
+                        "to go on, " + shortage.cure()),
+                List.of());
     }
 }

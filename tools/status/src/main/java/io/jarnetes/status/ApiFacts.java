@@ -1,5 +1,6 @@
 package io.jarnetes.status;
 
+import io.jarnetes.apiserver.server.capacity.Shortage;
 import io.jarnetes.kubemodel.Taint;
 import java.nio.file.Path;
 import java.util.List;
@@ -59,6 +60,9 @@ public interface ApiFacts {
     List<Unreadable> unreadable();
 
     List<DamagedRole> damagedRoles();
+
+    /** Empty while it has memory for new objects. */
+    Optional<Shortage> memoryShortage();
 
     List<DeadApi> deadApis();
 

@@ -135,6 +135,7 @@ public final class Diagnosis {
             ApiCheck api = new ApiCheck(seen, found, servers);
             WebhookCheck webhooks = new WebhookCheck(seen, found, servers);
             AdmissionCheck admission = new AdmissionCheck(seen, found, webhooks);
+            api.memory();
             admission.tryWrites();
             api.rbac();
             if (!table().healthy()) {

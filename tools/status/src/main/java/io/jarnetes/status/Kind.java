@@ -25,6 +25,7 @@ enum Kind {
     ETCD_AUTH,
     ETCD_CORRUPT,
     ETCD_NOSPACE,
+    MEMORY_FULL,
     UNDECODABLE,
     RBAC,
     APISERVICE,

@@ -17,6 +17,7 @@ import io.jarnetes.apiserver.server.admission.policies.Patches;
 import io.jarnetes.apiserver.server.admission.policies.Policies;
 import io.jarnetes.apiserver.server.admission.webhooks.Webhooks;
 import io.jarnetes.apiserver.server.authorization.Authorizer;
+import io.jarnetes.apiserver.server.capacity.MemoryGuard;
 import io.jarnetes.apiserver.server.lab.LabSettings;
 import io.jarnetes.apiserver.server.lab.MissingAddons;
 import io.jarnetes.apiserver.server.listers.RegistryListers;
@@ -45,9 +46,14 @@ interface AdmissionModule {
     @Provides
     @Singleton
     static AdmissionChain chain(
-            ApiServerConfig config, AdmissionPlugins plugins, MissingAddons addons) {
+            ApiServerConfig config,
+            AdmissionPlugins plugins,
+            MissingAddons addons,
+            MemoryGuard memory) {
+        // The guard comes first, so that no quota is charged for an object that it refuses.
         AdmissionChain chain =
-                plugins.chain(config.admission().enabled(), config.admission().disabled());
+                plugins.chain(config.admission().enabled(), config.admission().disabled())
+                        .after(memory);
         return addons.missing().isEmpty() ? chain : chain.then(addons);
     }
 

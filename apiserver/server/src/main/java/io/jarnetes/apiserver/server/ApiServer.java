@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server;
 
 import io.jarnetes.apiserver.server.aggregation.Aggregation;
 import io.jarnetes.apiserver.server.bootstrap.Hooks;
+import io.jarnetes.apiserver.server.capacity.MemoryGuard;
 import io.jarnetes.apiserver.server.customresources.CustomResources;
 import io.jarnetes.apiserver.server.http.Deadlines;
 import io.jarnetes.apiserver.server.http.HttpServer;
@@ -21,6 +22,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * One running API server. It listens as soon as {@link #start} returns, and is ready when {@code
@@ -135,6 +137,10 @@ public final class ApiServer implements AutoCloseable {
      */
     public CompletableFuture<Throwable> failure() {
         return failure;
+    }
+
+    void watchMemory(Consumer<String> warnings) {
+        parts.closer().add(parts.memoryGuard(), MemoryGuard::close).watch(warnings);
     }
 
     void catchUp() {

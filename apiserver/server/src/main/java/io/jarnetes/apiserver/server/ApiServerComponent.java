@@ -5,6 +5,7 @@ import dagger.Component;
 import io.jarnetes.apiserver.server.aggregation.Aggregation;
 import io.jarnetes.apiserver.server.bootstrap.Bootstrap;
 import io.jarnetes.apiserver.server.bootstrap.Hooks;
+import io.jarnetes.apiserver.server.capacity.MemoryGuard;
 import io.jarnetes.apiserver.server.customresources.CustomResources;
 import io.jarnetes.apiserver.server.http.Deadlines;
 import io.jarnetes.apiserver.server.http.HttpServer;
@@ -48,6 +49,8 @@ interface ApiServerComponent {
     Storage storage();
 
     ObjectCounts objectCounts();
+
+    MemoryGuard memoryGuard();
 
     CustomResources customResources();
 

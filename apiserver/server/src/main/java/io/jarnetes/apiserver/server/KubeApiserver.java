@@ -145,6 +145,7 @@ public final class KubeApiserver implements Program {
                         invocation,
                         log)) {
             started = server;
+            server.watchMemory(sentence -> invocation.warn(log, List.of(sentence)));
             notifyServiceManager(invocation, log);
             return awaitEnd(invocation, server.failure(), log);
         } catch (InterruptedIOException e) {

@@ -1,5 +1,6 @@
 package io.jarnetes.status.live;
 
+import io.jarnetes.apiserver.server.capacity.Shortage;
 import io.jarnetes.apiserver.server.routes.HealthPaths;
 import io.jarnetes.cluster.directory.Policy;
 import io.jarnetes.cluster.network.Answer;
@@ -84,6 +85,11 @@ record LiveApi(Observer observer, Policy policy) implements ApiFacts {
                             Trees.flag(each, "protected")));
         }
         return all;
+    }
+
+    @Override
+    public Optional<Shortage> memoryShortage() {
+        return observer.get(HealthPaths.DAMAGE).json().optional("memory").map(Shortage::of);
     }
 
     @Override

@@ -123,6 +123,14 @@ public final class ApiException extends RuntimeException {
         return of(403, "Forbidden", resource, name, what + " is forbidden: " + why);
     }
 
+    /** A refusal whose cause may pass. Unlike with 429, clients don't repeat it by themselves. */
+    public static ApiException forbiddenForNow(
+            GroupResource resource, String why, int retryAfterSeconds) {
+        String message = forbidden(resource, "", why).status().message();
+        StatusDetails details = StatusDetails.of(resource, "").retryAfter(retryAfterSeconds);
+        return new ApiException(new ApiStatus(403, "Forbidden", message, details));
+    }
+
     /** The requested revision has been compacted; the client has to list again. */
     public static ApiException expired(String message) {
         return plain(410, "Expired", message);

@@ -20,6 +20,11 @@ public final class AdmissionChain {
         return new AdmissionChain(List.of());
     }
 
+    /** The same chain with one more plugin at its beginning. */
+    public AdmissionChain after(AdmissionPlugin first) {
+        return new AdmissionChain(Stream.concat(Stream.of(first), plugins.stream()).toList());
+    }
+
     /** The same chain with one more plugin at its end. */
     public AdmissionChain then(AdmissionPlugin last) {
         return new AdmissionChain(Stream.concat(plugins.stream(), Stream.of(last)).toList());

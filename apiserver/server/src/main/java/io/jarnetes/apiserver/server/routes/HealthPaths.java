@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.routes;
 
 import io.jarnetes.apiserver.server.bootstrap.Hooks;
+import io.jarnetes.apiserver.server.capacity.MemoryGuard;
 import io.jarnetes.apiserver.server.health.EtcdProbes;
 import io.jarnetes.apiserver.server.health.HealthCheck;
 import io.jarnetes.apiserver.server.health.HealthHandler;
@@ -13,6 +14,7 @@ import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code /healthz}, {@code /livez}, {@code /readyz}, and a path below them for each check. */
 @Singleton
@@ -24,14 +26,17 @@ public final class HealthPaths {
     private final ApiServerConfig config;
     private final EtcdProbes probes;
     private final Hooks hooks;
+    private final MemoryGuard memory;
     private final Log log;
     private volatile boolean stopping;
 
     @Inject
-    HealthPaths(ApiServerConfig config, EtcdProbes probes, Hooks hooks, Log log) {
+    HealthPaths(
+            ApiServerConfig config, EtcdProbes probes, Hooks hooks, MemoryGuard memory, Log log) {
         this.config = config;
         this.probes = probes;
         this.hooks = hooks;
+        this.memory = memory;
         this.log = log;
     }
 
@@ -79,7 +84,9 @@ public final class HealthPaths {
                 DAMAGE,
                 (request, response) -> {
                     Answers.onlyGet(request);
-                    Answers.json(response, 200, Answers.tree(hooks.damage(), false));
+                    ObjectNode report = hooks.damage();
+                    memory.report().ifPresent(full -> report.set("memory", full.tree()));
+                    Answers.json(response, 200, Answers.tree(report, false));
                 });
     }
 

@@ -2,8 +2,10 @@ package io.jarnetes.apiserver.server.storage;
 
 import io.jarnetes.apiserver.server.storage.etcd.EtcdKv;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,6 +95,19 @@ final class CachedLister extends Lister {
     @Override
     public int count() {
         return cacher.size();
+    }
+
+    @Override
+    public long bytes() {
+        return cacher.bytes();
+    }
+
+    @Override
+    public List<StoredObject> sample(int most) {
+        List<StoredObject> all = new ArrayList<>();
+        cacher.objects().forEach(all::add);
+        int step = Math.ceilDiv(all.size(), most);
+        return IntStream.iterate(0, i -> i < all.size(), i -> i + step).mapToObj(all::get).toList();
     }
 
     @Override

@@ -19,6 +19,7 @@ final class CachedObjects {
     private SortedSnapshot<StoredObject> objects = SortedSnapshot.empty();
     private SortedSnapshot<View.Broken> broken = SortedSnapshot.empty();
     private @Nullable FieldIndex index;
+    private long bytes;
 
     CachedObjects(ObjectDecoder decoder, Log log) {
         this.decoder = decoder;
@@ -31,6 +32,11 @@ final class CachedObjects {
 
     SortedSnapshot<View.Broken> broken() {
         return broken;
+    }
+
+    /** The size of all objects' JSON. */
+    long bytes() {
+        return bytes;
     }
 
     View at(long revision) {
@@ -56,11 +62,14 @@ final class CachedObjects {
     void replace(View loaded, String prefix) {
         index = null;
         objects = loaded.objects();
+        bytes = 0;
+        objects.forEach(each -> bytes += each.json().length);
         broken = loaded.broken();
         broken.visit(prefix, EtcdKv.prefixEnd(prefix), this::complain);
     }
 
     void clear() {
+        bytes = 0;
         index = null;
         objects = SortedSnapshot.empty();
         broken = SortedSnapshot.empty();
@@ -70,6 +79,7 @@ final class CachedObjects {
     @Nullable CacheEvent apply(EtcdKv.Event event) {
         EtcdKv.Kv change = event.kv();
         StoredObject previous = objects.get(change.key());
+        bytes -= previous == null ? 0 : previous.json().length;
         if (index != null && previous != null) {
             index = index.without(previous);
         }
@@ -103,6 +113,7 @@ final class CachedObjects {
         }
         objects = objects.with(change.key(), object);
         addToIndex(object);
+        bytes += object.json().length;
         return CacheEvent.put(object, previous);
     }
 

@@ -110,6 +110,15 @@ final class Cacher implements EtcdFeed.Sink, CacheLoader.Loadable {
                 : decoder.decode(found.key(), found.value(), found.modRevision());
     }
 
+    long bytes() {
+        return lock.get(contents::bytes);
+    }
+
+    /** Empty until the cache is loaded; never waits. */
+    SortedSnapshot<StoredObject> objects() {
+        return lock.get(contents::objects);
+    }
+
     int size() {
         return lock.get(() -> contents.objects().size());
     }

@@ -67,6 +67,16 @@ public abstract sealed class Lister permits CachedLister, EtcdLister {
     /** The number of objects; 0 until it is known. */
     public abstract int count();
 
+    /** The size of the JSON that is held in memory. Never waits. */
+    public long bytes() {
+        return 0;
+    }
+
+    /** Some of the objects that are held in memory, evenly spread over their keys. */
+    public List<StoredObject> sample(int most) {
+        return List.of();
+    }
+
     /** Forgets the revisions that etcd has compacted. */
     abstract void forgetBefore(long revision);
 

@@ -1,0 +1,122 @@
+package io.jarnetes.apiserver.server.capacity;
+
+import io.jarnetes.base.BargingLock;
+import io.jarnetes.base.Heap;
+import java.util.function.LongSupplier;
+
+/**
+ * Finds out how full the heap is. Only a full collection can tell live objects from garbage, and it
+ * stops the process. So the gauge forces one only while the cheap figures stay above the limit, and
+ * then only after a rest, or when the stored objects have changed by a step. The rest lets the
+ * collector clear the doubt by itself, and the step catches both a fast writer and a clean-up.
+ */
+final class HeapGauge {
+    enum Level {
+        ROOM,
+        /** Three quarters are live. The rest is for requests, deletions and a restart. */
+        FULL,
+        /** Seven eighths are live. */
+        EXHAUSTED
+    }
+
+    /** More than ten times as long as a collection takes. */
+    private static final long REST_NANOS_PER_MEBIBYTE = 25_000_000;
+
+    private final Heap heap;
+    private final LongSupplier weight;
+    private final LongSupplier nanos;
+    private final long stepBytes;
+    private final long fullBytes;
+    private final long exhaustedBytes;
+    private final long restNanos;
+    private final BargingLock lock = new BargingLock();
+
+    /** Whether the cheap figures have been above the limit ever since the mark. */
+    private volatile boolean marked;
+
+    private long markNanos;
+    private long markWeight;
+    private volatile Level level = Level.ROOM;
+    private volatile long liveBytes;
+
+    /**
+     * @param weight {@link Stored#weightBytes} of all objects
+     */
+    HeapGauge(Heap heap, LongSupplier weight, LongSupplier nanos) {
+        this.heap = heap;
+        this.weight = weight;
+        this.nanos = nanos;
+        long usable = heap.usableBytes();
+        this.stepBytes = usable / 16;
+        this.fullBytes = usable / 4 * 3;
+        this.exhaustedBytes = usable / 8 * 7;
+        this.restNanos = Heap.mebibytes(usable) * REST_NANOS_PER_MEBIBYTE;
+    }
+
+    /** The last result. Never waits. */
+    Level level() {
+        return level;
+    }
+
+    /** What the last forced collection has left. */
+    long liveBytes() {
+        return liveBytes;
+    }
+
+    /** The level for somebody who waits for room. */
+    Level ask() {
+        return look(true);
+    }
+
+    /** Like {@link #ask}, but leaves a full heap alone while nothing changes. */
+    Level follow() {
+        return look(level == Level.ROOM);
+    }
+
+    private Level look(boolean again) {
+        if (marked || (heap.usedBytes() >= fullBytes && heap.survivedBytes() >= fullBytes)) {
+            lock.run(() -> update(again));
+        }
+        return level;
+    }
+
+    private void update(boolean again) {
+        long stored = weight.getAsLong();
+        if (levelOf(heap.survivedBytes(), stored) == Level.ROOM) {
+            level = Level.ROOM;
+            marked = false;
+            return;
+        }
+        if (!marked) {
+            mark(stored);
+        }
+        if (Math.abs(stored - markWeight) >= stepBytes
+                || (again && nanos.getAsLong() - markNanos >= restNanos)
+                || (level != Level.EXHAUSTED && heap.leftBytes() >= exhaustedBytes)) {
+            heap.collect();
+            liveBytes = heap.leftBytes();
+            level = levelOf(liveBytes, stored);
+            mark(stored);
+        }
+    }
+
+    private void mark(long stored) {
+        marked = true;
+        markNanos = nanos.getAsLong();
+        markWeight = stored;
+    }
+
+    private Level levelOf(long bytes, long stored) {
+        if (bytes >= exhaustedBytes) {
+            return Level.EXHAUSTED;
+        }
+        // In a tiny heap, or in that of a program which embeds us, a few objects aren't the cause,
+        // and need no reserve for their deletion.
+        if (stored < 2 * stepBytes) {
+            return Level.ROOM;
+        }
+        // The gap keeps a full cluster from opening and closing with every request in progress.
+        long limit = level == Level.ROOM ? fullBytes : fullBytes - stepBytes;
+        return bytes >= limit ? Level.FULL : Level.ROOM;
+    }
+}

@@ -1,0 +1,251 @@
+package io.jarnetes.tests.kubernetes.up;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.jarnetes.cluster.directory.DataDirectory;
+import io.jarnetes.kubeclient.ApiClient;
+import io.jarnetes.kubeclient.ApiException;
+import io.jarnetes.kubemodel.Json;
+import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.net.kubeconfig.KubeConfig;
+import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.Jar;
+import io.jarnetes.tests.support.Sample;
+import io.jarnetes.tests.support.Tools;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.node.ObjectNode;
+
+/** A cluster with a heap of 256 MiB is filled, killed, started again and cleaned up. */
+@Tag("kubernetes")
+@Timeout(1200)
+class FullClusterTest {
+    private static final String FULL = "memory is nearly full";
+    private static final String CURE = "JAVA_TOOL_OPTIONS=-Xmx512m";
+    private static final int WRITERS = 4;
+    private static final int MOST_ROUNDS = 30;
+
+    private static final String CRD =
+            """
+            kubectl create -f - <<END && kubectl wait --for=condition=Established crd --all
+            apiVersion: apiextensions.k8s.io/v1
+            kind: CustomResourceDefinition
+            metadata: {name: widgets.example.com}
+            spec:
+              group: example.com
+              scope: Namespaced
+              names: {plural: widgets, kind: Widget}
+              versions:
+              - name: v1
+                served: true
+                storage: true
+                schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
+            END
+            """;
+
+    enum Filler {
+        PODS("pods", "kubectl -n full scale deployment web --replicas=2"),
+        CONFIG_MAPS("configmaps", "kubectl delete namespace full --wait=false"),
+        CUSTOM_RESOURCES("widgets.example.com", "kubectl delete crd --all --wait=false");
+
+        final String resource;
+        final String cleanUp;
+
+        Filler(String resource, String cleanUp) {
+            this.resource = resource;
+            this.cleanUp = cleanUp;
+        }
+    }
+
+    /** The launchers' collector, and that of {@code java -jar}. */
+    enum Collector {
+        SERIAL,
+        G1
+    }
+
+    record Case(Filler filler, Collector collector) {}
+
+    @TempDir Path dir;
+    private final List<Jar> starts = new ArrayList<>();
+
+    static Stream<Case> cases() {
+        Stream<Case> all =
+                Stream.of(Filler.values())
+                        .flatMap(filler ->
+                                Stream.of(Collector.values()).map(each -> new Case(filler, each)));
+        String wanted = System.getProperty("case", "");
+        return wanted.isEmpty()
+                ? Sample.of("full clusters", 1, all)
+                : all.filter(each -> Pattern.compile(wanted).matcher(each.toString()).find());
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        starts.forEach(Jar::close);
+        for (Jar each : starts) {
+            System.out.print(each.output());
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("cases")
+    void staysUpAndLosesNothing(Case test) throws Exception {
+        Filler filler = test.filler();
+        Jar up = start(test, 256);
+        up.awaitOutput("ready in ");
+        shell().ok("kubectl create namespace full");
+        if (filler == Filler.PODS) {
+            shell().ok("kubectl -n full create deployment web --image=nginx --replicas=100000");
+        } else if (filler == Filler.CUSTOM_RESOURCES) {
+            shell().ok(CRD);
+        }
+        Set<String> acknowledged = fill(filler, up);
+        // Writes in progress take memory too, so there may be room again after the first refusal.
+        for (int round = 0; !isReportedAndRefuses(filler, round); round++) {
+            assertThat(round).as("rounds until the cluster stays full").isLessThan(MOST_ROUNDS);
+            acknowledged.addAll(fill(filler, up));
+        }
+        assertThat(up.output()).contains(" " + filler.resource + " (", "namespace full", CURE);
+        otherWritesGoOn();
+        up.close();
+
+        try (Jar small = start(test, 96)) {
+            Eventually.until("the advice", () -> small.output().contains("OPTIONS=-Xmx256m"));
+        }
+        up = start(test, 256);
+        up.awaitOutput("ready in ");
+        Set<String> kept = names(filler);
+        assertThat(acknowledged).hasSizeGreaterThan(50).allMatch(kept::contains);
+
+        // A restart frees some memory, and the clean-up must work without that.
+        fill(filler, up);
+        shell().ok(filler.cleanUp);
+        shell().until(
+                        "kubectl create deployment new --image=nginx",
+                        text -> text.contains("created"));
+        shell().until("kubectl get deployment new", text -> text.contains("1/1"));
+        assertThat(status()).doesNotContain(FULL);
+        assertThat(up.runs()).isTrue();
+    }
+
+    private Jar start(Case test, int heapMebibytes) throws IOException {
+        List<String> flags =
+                new ArrayList<>(
+                        List.of("-Xmx" + heapMebibytes + "m", "-XX:+ExitOnOutOfMemoryError"));
+        if (test.collector() == Collector.G1) {
+            flags.addAll(List.of("-XX:-UseSerialGC", "-XX:+UseG1GC"));
+        }
+        starts.add(
+                Jar.start(
+                        dir,
+                        List.of(),
+                        flags,
+                        List.of("up", "--data-dir=data", "--ephemeral-ports")));
+        return starts.getLast();
+    }
+
+    private Tools shell() throws IOException {
+        return Tools.ofEnv(Files.readString(DataDirectory.envFile(dir.resolve("data")))).patient();
+    }
+
+    private String status() throws IOException {
+        try (Jar status = Jar.start(dir, List.of("status", "--data-dir=data"))) {
+            status.await(240);
+            return status.output();
+        }
+    }
+
+    private Set<String> names(Filler filler) throws IOException {
+        return shell().ok("kubectl -n full get --no-headers " + filler.resource)
+                .lines()
+                .map(line -> line.split(" ", 2)[0])
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    /** Returns the names of the objects that were accepted. */
+    private Set<String> fill(Filler filler, Jar up) throws Exception {
+        if (filler == Filler.PODS) {
+            up.awaitOutput(FULL);
+            shell().until("kubectl -n full get replicasets -o yaml", text -> text.contains(FULL));
+            return names(filler);
+        }
+        Set<String> names = ConcurrentHashMap.newKeySet();
+        Path kubeconfig = Path.of(Objects.requireNonNull(shell().variables().get("KUBECONFIG")));
+        try (ApiClient client = ApiClient.connect(KubeConfig.load(kubeconfig), "test");
+                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            Callable<ApiException> writer = () -> createUntilRefused(client, filler, names);
+            for (Future<ApiException> end :
+                    threads.invokeAll(Collections.nCopies(WRITERS, writer))) {
+                assertThat(end.get()).hasMessageContainingAll(FULL, CURE);
+            }
+        }
+        up.awaitOutput(FULL);
+        return names;
+    }
+
+    private static ApiException createUntilRefused(
+            ApiClient client, Filler filler, Set<String> names) {
+        while (true) {
+            try {
+                names.add(create(client, filler).name());
+            } catch (ApiException e) {
+                // On a busy machine, etcd may time out or elect another leader.
+                if (e.code() < 429) {
+                    return e;
+                }
+            }
+        }
+    }
+
+    private static KubeObject create(ApiClient client, Filler filler) {
+        ObjectNode object = Json.of("metadata", Json.of("generateName", "filler-"));
+        if (filler == Filler.CONFIG_MAPS) {
+            object.putObject("data").put("text", "x".repeat(1_000_000));
+            return client.create("/api/v1/namespaces/full/configmaps", object);
+        }
+        object.put("apiVersion", "example.com/v1").put("kind", "Widget");
+        object.putObject("spec").put("text", "x".repeat(20_000));
+        return client.create("/apis/example.com/v1/namespaces/full/widgets", object);
+    }
+
+    private boolean isReportedAndRefuses(Filler filler, int round) throws IOException {
+        String apply =
+                "kubectl create configmap a%d --dry-run=client -o yaml | kubectl apply --server-side -f -";
+        return Stream.of(FULL, " " + filler.resource + " (", CURE).allMatch(status()::contains)
+                && shell().run(apply.formatted(round)).output().contains(FULL);
+    }
+
+    private void otherWritesGoOn() throws IOException {
+        Tools shell = shell();
+        shell.ok("kubectl label namespace full a=b");
+        shell.ok("kubectl create token default");
+        shell.ok("kubectl auth can-i get pods");
+        shell.ok(
+                "kubectl patch node node-0 --subresource=status -p '{\"status\":{\"capacity\":{\"a.b/c\":1}}}'");
+        String renewal =
+                "kubectl -n kube-system get lease kube-scheduler -o jsonpath={.spec.renewTime}";
+        String before = shell.ok(renewal);
+        Eventually.until("a renewal", () -> !shell.ok(renewal).equals(before));
+    }
+}
