@@ -3,146 +3,170 @@ package io.jarnetes.kubeclient;
 import io.jarnetes.kubemodel.parts.ObjectReference;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.HashSet;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Decides which occurrences become new Events, as client-go's correlator does: equal ones increase
  * the count of an existing event; more than ten different messages of one reason within ten minutes
  * become one combined event; an object may have a burst of 25 events, then one every five minutes.
+ *
+ * <p>It keeps 64-bit fingerprints instead of texts, which would take more memory than the Pods that
+ * they are about. A collision would only count two events as one.
  */
 final class EventCorrelator {
 
-    private static final int REMEMBERED = 4096;
+    /** In place of the number of an event that isn't written yet. */
+    static final long UNWRITTEN = Long.MIN_VALUE;
+
     private static final int SIMILAR = 10;
     private static final Duration SIMILAR_INTERVAL = Duration.ofMinutes(10);
+
+    /** By default, the server deletes an Event this long after its last write. */
+    private static final Duration EVENT_TTL = Duration.ofHours(1);
+
     private static final int BURST = 25;
     private static final double TOKENS_PER_SECOND = 1.0 / 300;
     private static final String COMBINED = "(combined from similar events): ";
+
+    /** Fingerprints of an object, and of what is said about it. */
+    record Key(long object, long detail) {
+        static Key of(ObjectNode regarding) {
+            ObjectReference about = new ObjectReference(regarding);
+            return new Key(
+                    fingerprint(0, about.kind(), about.namespace(), about.name(), about.uid()),
+                    fingerprint(0, about.fieldPath()));
+        }
+
+        Key with(String... more) {
+            return new Key(object, fingerprint(detail, more));
+        }
+    }
 
     /**
      * @param key identifies the event that equal occurrences share
      * @param message the message to write
      * @param count how often it has occurred; 1 for a new event
-     * @param name the existing event whose count increases, if there is one
-     * @param dropped whether nothing is to be written
+     * @param number of the existing event whose count increases, or {@link #UNWRITTEN}
      */
-    record Decision(
-            String key, String message, int count, @Nullable String name, boolean dropped) {}
+    record Decision(Key key, String message, int count, long number) {}
 
-    private record Written(int count, @Nullable String name) {}
+    private record Written(int count, long number, long lastMillis) {}
 
-    private record Similar(Set<String> messages, Instant last) {
-        boolean hasExpired(Instant now) {
-            return last.plus(SIMILAR_INTERVAL).isBefore(now);
-        }
+    private static final class Similar {
+        long[] messages = {};
+        long lastMillis;
     }
 
-    private record Bucket(double tokens, Instant at) {
-        double tokensAt(Instant now) {
-            double seconds = Duration.between(at, now).toMillis() / 1000.0;
-            return Math.min(BURST, tokens + seconds * TOKENS_PER_SECOND);
+    private record Bucket(double tokens, long atMillis) {
+        double tokensAt(long nowMillis) {
+            return Math.min(BURST, tokens + (nowMillis - atMillis) / 1000.0 * TOKENS_PER_SECOND);
         }
     }
 
     private final Clock clock;
-    private final Map<String, Written> written = remembering();
-    private final Map<String, Similar> similar = remembering();
-    private final Map<String, Bucket> buckets = remembering();
+    private final int capacity;
+    private final Map<Key, Written> written = remembering();
+    private final Map<Key, Similar> similar = remembering();
+    private final Map<Key, Bucket> buckets = remembering();
 
     /**
      * @param clock measures durations
+     * @param capacity how many events it remembers
      */
-    EventCorrelator(Clock clock) {
+    EventCorrelator(Clock clock, int capacity) {
         this.clock = clock;
+        this.capacity = capacity;
     }
 
-    private static <V> Map<String, V> remembering() {
+    private <V> Map<Key, V> remembering() {
         return new LinkedHashMap<>(16, 0.75f, true) {
             private static final long serialVersionUID = 1;
 
             @Override
-            protected boolean removeEldestEntry(Map.Entry<String, V> eldest) {
-                return size() > REMEMBERED;
+            protected boolean removeEldestEntry(Map.Entry<Key, V> eldest) {
+                return size() > capacity;
             }
         };
     }
 
+    /** Whether the object may have another event, which then counts. */
+    synchronized boolean admit(ObjectNode regarding) {
+        Key object = Key.of(regarding);
+        long now = clock.millis();
+        double tokens = buckets.getOrDefault(object, new Bucket(BURST, now)).tokensAt(now);
+        boolean granted = tokens >= 1;
+        buckets.put(object, new Bucket(granted ? tokens - 1 : tokens, now));
+        return granted;
+    }
+
     synchronized Decision observe(
-            String source, ObjectNode regarding, String type, String reason, String message) {
+            ObjectNode regarding, String type, String reason, String message) {
         forgetExpired();
-        String object = source + '\0' + identity(regarding);
-        if (!token(object)) {
-            return new Decision("", message, 0, null, true);
-        }
-        String group = object + '\0' + type + '\0' + reason;
-        boolean combined = combined(group, message);
-        String text = combined ? COMBINED + message : message;
-        String key = combined ? group : group + '\0' + message;
-        Written before = written.get(key);
-        Written now =
-                new Written(
-                        before == null ? 1 : before.count() + 1,
-                        before == null ? null : before.name());
+        Key group = Key.of(regarding).with(type, reason);
+        boolean combined = combined(group, fingerprint(0, message));
+        Key key = combined ? group : group.with(message);
+        Written before = written.getOrDefault(key, new Written(0, UNWRITTEN, 0));
+        Written now = new Written(before.count() + 1, before.number(), clock.millis());
         written.put(key, now);
-        return new Decision(key, text, now.count(), now.name(), false);
+        return new Decision(
+                key, combined ? COMBINED + message : message, now.count(), now.number());
+    }
+
+    /** Remembers the number in the name under which an event was written. */
+    synchronized void written(Decision decision, long number) {
+        written.put(decision.key(), new Written(1, number, clock.millis()));
+    }
+
+    /** Drops all entries of an object and its parts. This looks at every entry. */
+    synchronized void forget(ObjectNode regarding) {
+        long object = Key.of(regarding).object();
+        for (Map<Key, ?> entries : List.of(written, similar, buckets)) {
+            entries.keySet().removeIf(key -> key.object() == object);
+        }
     }
 
     /** Drops the least recently used entries, as far as they no longer change any decision. */
-    private void forgetExpired() {
-        Instant now = clock.instant();
-        dropWhile(similar, known -> known.hasExpired(now));
+    synchronized void forgetExpired() {
+        long now = clock.millis();
+        dropWhile(written, known -> now - known.lastMillis() > EVENT_TTL.toMillis());
+        dropWhile(similar, known -> now - known.lastMillis > SIMILAR_INTERVAL.toMillis());
         dropWhile(buckets, bucket -> bucket.tokensAt(now) >= BURST);
     }
 
-    private static <V> void dropWhile(Map<String, V> entries, Predicate<V> expired) {
+    private static <V> void dropWhile(Map<Key, V> entries, Predicate<V> expired) {
         for (Iterator<V> all = entries.values().iterator();
                 all.hasNext() && expired.test(all.next()); ) {
             all.remove();
         }
     }
 
-    /** Remembers the name under which an event was written. */
-    synchronized void written(Decision decision, String name) {
-        written.put(decision.key(), new Written(1, name));
-    }
-
-    private static String identity(ObjectNode regarding) {
-        ObjectReference about = new ObjectReference(regarding);
-        return about.kind()
-                + '/'
-                + about.namespace()
-                + '/'
-                + about.name()
-                + '/'
-                + about.uid()
-                + '/'
-                + about.fieldPath();
-    }
-
-    private boolean combined(String group, String message) {
-        Instant now = clock.instant();
-        Similar known = similar.get(group);
-        if (known == null || known.hasExpired(now)) {
-            known = new Similar(new HashSet<>(), now);
+    private boolean combined(Key group, long message) {
+        Similar known = similar.computeIfAbsent(group, _ -> new Similar());
+        known.lastMillis = clock.millis();
+        int count = known.messages.length;
+        if (count < SIMILAR && Arrays.stream(known.messages).noneMatch(each -> each == message)) {
+            known.messages = Arrays.copyOf(known.messages, count + 1);
+            known.messages[count] = message;
         }
-        known.messages().add(message);
-        similar.put(group, new Similar(known.messages(), now));
-        return known.messages().size() >= SIMILAR;
+        return known.messages.length == SIMILAR;
     }
 
-    private boolean token(String object) {
-        Instant now = clock.instant();
-        double tokens = buckets.getOrDefault(object, new Bucket(BURST, now)).tokensAt(now);
-        boolean granted = tokens >= 1;
-        buckets.put(object, new Bucket(granted ? tokens - 1 : tokens, now));
-        return granted;
+    /** Continues a hash in the manner of FNV-1a. A value that no char has precedes each text. */
+    private static long fingerprint(long start, String... texts) {
+        long prime = 0x100000001b3L;
+        long hash = start;
+        for (String text : texts) {
+            hash = (hash ^ 0xcbf29ce484222325L) * prime;
+            for (int i = 0; i < text.length(); i++) {
+                hash = (hash ^ text.charAt(i)) * prime;
+            }
+        }
+        return hash;
     }
 }

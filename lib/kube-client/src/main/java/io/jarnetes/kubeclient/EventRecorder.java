@@ -9,14 +9,17 @@ import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.parts.ObjectReference;
 import io.jarnetes.kubemodel.syntax.NameRules;
+import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -49,20 +52,42 @@ public final class EventRecorder implements AutoCloseable {
 
     private static final Duration CLOSE_POLL = Duration.ofMillis(10);
 
+    /** How often an idle recorder gives back what has expired. */
+    private static final Duration TIDY_PERIOD = Duration.ofMinutes(5);
+
+    /** As in client-go. */
+    private static final int REMEMBERED_CORE = 4096;
+
+    /**
+     * client-go has no limit here. A pending Pod that was forgotten gets a new Event with each
+     * attempt to schedule it.
+     */
+    private static final int REMEMBERED_V1 = 1 << 17;
+
+    private sealed interface Item {
+        default boolean urgent() {
+            return false;
+        }
+    }
+
+    private record Deletion(ObjectNode regarding) implements Item {}
+
     private record Occurrence(
             ObjectNode regarding,
             String type,
             String reason,
             String action,
             String message,
-            Instant time) {
-        boolean urgent() {
+            Instant time)
+            implements Item {
+        @Override
+        public boolean urgent() {
             return !type.equals("Normal");
         }
     }
 
     /** All events about one object go to the same writer, which keeps them in order. */
-    private record Writer(BlockingQueue<Occurrence> queue, Thread thread) {}
+    private record Writer(BlockingQueue<Item> queue, Thread thread) {}
 
     private final ApiClient client;
     private final Style style;
@@ -74,6 +99,10 @@ public final class EventRecorder implements AutoCloseable {
     private final Supervisor supervisor;
     private final Tasks unwritten;
     private final List<Writer> writers = new ArrayList<>();
+
+    /** The number of unwritten warnings. */
+    private final AtomicInteger urgent = new AtomicInteger();
+
     private volatile boolean closing;
 
     /**
@@ -97,13 +126,16 @@ public final class EventRecorder implements AutoCloseable {
         this.log = log;
         this.supervisor = supervisor;
         this.unwritten = Tasks.of("events of " + component, supervisor);
-        this.correlator = new EventCorrelator(new MonotonicClock());
+        this.correlator =
+                new EventCorrelator(
+                        new MonotonicClock(),
+                        style == Style.CORE ? REMEMBERED_CORE : REMEMBERED_V1);
         // As in client-go, only the newer API is written concurrently. A single writer would fall
         // behind the scheduler's bindings, and lose most events of a large workload.
         int count = style == Style.CORE ? 1 : ApiClient.MAX_IN_FLIGHT;
         Thread.Builder threads = Thread.ofVirtual().name("events-" + component);
         for (int i = 0; i < count; i++) {
-            BlockingQueue<Occurrence> queue = new ArrayBlockingQueue<>(QUEUE_LENGTH);
+            BlockingQueue<Item> queue = new LinkedBlockingQueue<>(QUEUE_LENGTH);
             writers.add(new Writer(queue, threads.start(supervisor.vital(() -> write(queue)))));
         }
     }
@@ -122,12 +154,13 @@ public final class EventRecorder implements AutoCloseable {
      */
     public void record(
             ObjectNode regarding, String type, String reason, String action, String message) {
-        int hash = Trees.text(regarding, "name").hashCode();
-        Writer writer = writers.get(Math.floorMod(hash, writers.size()));
-        unwritten.begin();
-        if (!writer.queue.offer(
+        // The many events of one busy ReplicaSet mustn't take the places of others in the queue.
+        if (!correlator.admit(regarding)) {
+            return;
+        }
+        if (!enqueue(
+                regarding,
                 new Occurrence(regarding, type, reason, action, message, clock.instant()))) {
-            unwritten.end();
             log.debug(
                     "Event dropped, because the queue is full",
                     "reason",
@@ -135,6 +168,29 @@ public final class EventRecorder implements AutoCloseable {
                     "message",
                     message);
         }
+    }
+
+    /** Gives back the memory for a deleted object, after its waiting Events are written. */
+    public void forget(KubeObject deleted) {
+        ObjectNode regarding = reference(deleted, "");
+        // If the queue is full, the entries expire later.
+        var _ = enqueue(regarding, new Deletion(regarding));
+    }
+
+    private boolean enqueue(ObjectNode regarding, Item item) {
+        int hash = Trees.text(regarding, "name").hashCode();
+        unwritten.begin();
+        urgent.addAndGet(item.urgent() ? 1 : 0);
+        boolean taken = writers.get(Math.floorMod(hash, writers.size())).queue.offer(item);
+        if (!taken) {
+            done(item);
+        }
+        return taken;
+    }
+
+    private void done(Item item) {
+        urgent.addAndGet(item.urgent() ? -1 : 0);
+        unwritten.end();
     }
 
     /**
@@ -152,44 +208,53 @@ public final class EventRecorder implements AutoCloseable {
         return reference;
     }
 
-    private void write(BlockingQueue<Occurrence> queue) {
+    private void write(BlockingQueue<Item> queue) {
         try {
             while (true) {
-                Occurrence next = queue.take();
-                while (mayWait(next, queue)) {
-                    if (!unwritten.defer(WriteLoad.GAP)) {
-                        // Somebody waits for the program to come to rest, as a start does.
-                        break;
+                Item next = queue.poll(TIDY_PERIOD.toSeconds(), TimeUnit.SECONDS);
+                if (next == null) {
+                    correlator.forgetExpired();
+                    continue;
+                }
+                switch (next) {
+                    case Deletion deletion -> correlator.forget(deletion.regarding());
+                    case Occurrence occurrence -> {
+                        awaitBacklog(occurrence, queue);
+                        one(occurrence);
                     }
                 }
-                one(next);
-                unwritten.end();
+                done(next);
             }
         } catch (InterruptedException | StoppedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private boolean mayWait(Occurrence next, BlockingQueue<Occurrence> behind) {
+    private void awaitBacklog(Occurrence next, BlockingQueue<Item> behind)
+            throws InterruptedException {
+        while (mayWait(next, behind)) {
+            if (!unwritten.defer(WriteLoad.GAP)) {
+                // Somebody waits for the program to come to rest, as a start does.
+                return;
+            }
+        }
+    }
+
+    private boolean mayWait(Occurrence next, BlockingQueue<Item> behind) {
         return client.writes().isBusy()
                 && !closing
-                && !next.urgent()
                 && Duration.between(next.time(), clock.instant()).abs().compareTo(LONGEST_WAIT) < 0
                 && behind.size() < QUEUE_LENGTH / 2
-                && behind.stream().noneMatch(Occurrence::urgent);
+                && urgent.get() == 0;
     }
 
     private void one(Occurrence occurrence) {
         EventCorrelator.Decision decision =
                 correlator.observe(
-                        component + "/" + host,
                         occurrence.regarding(),
                         occurrence.type(),
                         occurrence.reason(),
                         occurrence.message());
-        if (decision.dropped()) {
-            return;
-        }
         try {
             if (decision.count() == 1 || !again(occurrence, decision)) {
                 create(occurrence, decision);
@@ -203,10 +268,10 @@ public final class EventRecorder implements AutoCloseable {
 
     /** Increases the count of an event that was written before; false if it is gone. */
     private boolean again(Occurrence occurrence, EventCorrelator.Decision decision) {
-        String name = decision.name();
-        if (name == null) {
+        if (decision.number() == EventCorrelator.UNWRITTEN) {
             return false;
         }
+        String name = name(occurrence, decision.number());
         String namespace = namespace(occurrence.regarding());
         try {
             if (style == Style.CORE) {
@@ -239,7 +304,9 @@ public final class EventRecorder implements AutoCloseable {
 
     private void create(Occurrence occurrence, EventCorrelator.Decision decision) {
         String namespace = namespace(occurrence.regarding());
-        String name = name(new ObjectReference(occurrence.regarding()).name());
+        Instant now = clock.instant();
+        long nanos = now.getEpochSecond() * 1_000_000_000L + now.getNano();
+        String name = name(occurrence, nanos);
         ObjectNode event =
                 style == Style.CORE
                         ? core(occurrence, decision.message())
@@ -247,7 +314,7 @@ public final class EventRecorder implements AutoCloseable {
         event.set("metadata", Json.of("name", name, "namespace", namespace));
         Resource resource = style == Style.CORE ? Resource.EVENTS : Resource.EVENTS_V1;
         client.submit(resource, namespace, event);
-        correlator.written(decision, name);
+        correlator.written(decision, nanos);
     }
 
     private ObjectNode core(Occurrence occurrence, String message) {
@@ -288,11 +355,12 @@ public final class EventRecorder implements AutoCloseable {
      * The object's name and the time in nanoseconds, in hexadecimal; as upstream, a UUID if that is
      * not a valid name.
      */
-    private String name(String about) {
-        Instant now = clock.instant();
-        long nanos = now.getEpochSecond() * 1_000_000_000L + now.getNano();
-        String name = about + "." + Long.toHexString(nanos);
-        return NameRules.dns1123Subdomain(name).isEmpty() ? name : UUID.randomUUID().toString();
+    private static String name(Occurrence occurrence, long nanos) {
+        String name =
+                new ObjectReference(occurrence.regarding()).name() + "." + Long.toHexString(nanos);
+        return NameRules.dns1123Subdomain(name).isEmpty()
+                ? name
+                : UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();
     }
 
     /** Events that aren't written yet are lost, but those that had to wait get a few seconds. */

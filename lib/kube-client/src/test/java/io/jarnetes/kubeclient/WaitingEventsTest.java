@@ -116,4 +116,31 @@ class WaitingEventsTest {
         assertThat(stored()).isEmpty();
         released.complete(null);
     }
+
+    @Test
+    void oneBusyObjectDoesNotFillTheQueue() {
+        CompletableFuture<Void> recorded = new CompletableFuture<>();
+        cluster.server()
+                .refuse(_ -> {
+                    recorded.join();
+                    return null;
+                });
+        for (int i = 0; i < 3_000; i++) {
+            record("busy", "Normal");
+        }
+        record("other", "Warning");
+        recorded.complete(null);
+        awaitStored(2);
+    }
+
+    @Test
+    void theEventsOfADeletedObjectAreStillWritten() {
+        KubeObject pod = KubeObject.of(Json.of("metadata", Json.of("name", "web")));
+        events.normal(pod, "Killing", "");
+        events.normal(pod, "Killing", "");
+        events.forget(pod);
+        cluster.supervisor().activities().forEach(Activity::retryNow);
+        cluster.settle();
+        assertThat(stored()).extracting(event -> event.number(0, "count")).containsExactly(2);
+    }
 }
