@@ -43,7 +43,8 @@ final class Heartbeat {
     private static final int GROUP_SIZE = 100;
 
     private final ApiClient client;
-    private final KubeObject node;
+    private final String name;
+    private final String uid;
     private final int group;
     private final Clock clock;
     private final Log log;
@@ -56,14 +57,16 @@ final class Heartbeat {
      */
     Heartbeat(
             ApiClient client,
-            KubeObject node,
+            String name,
+            String uid,
             int index,
             Clock clock,
             Runnable onRenewal,
             Tasks tasks,
             Log log) {
         this.client = client.withTimeout(TIMEOUT);
-        this.node = node;
+        this.name = name;
+        this.uid = uid;
         this.group = index / GROUP_SIZE % GROUPS;
         this.clock = clock;
         this.onRenewal = onRenewal;
@@ -101,8 +104,7 @@ final class Heartbeat {
             if (failure == null) {
                 onRenewal.run();
             } else {
-                log.debug(
-                        "Failed to update lease", "node", node.name(), "err", failure.getMessage());
+                log.debug("Failed to update lease", "node", name, "err", failure.getMessage());
             }
         });
     }
@@ -118,22 +120,13 @@ final class Heartbeat {
     }
 
     private String path() {
-        return Resource.LEASES.path(Lease.NODE_NAMESPACE, node.name());
+        return Resource.LEASES.path(Lease.NODE_NAMESPACE, name);
     }
 
     private ObjectNode fresh() {
-        ObjectNode metadata = Json.of("name", node.name(), "namespace", Lease.NODE_NAMESPACE);
+        ObjectNode metadata = Json.of("name", name, "namespace", Lease.NODE_NAMESPACE);
         metadata.withArrayProperty("ownerReferences")
-                .add(
-                        Json.of(
-                                "apiVersion",
-                                "v1",
-                                "kind",
-                                "Node",
-                                "name",
-                                node.name(),
-                                "uid",
-                                node.uid()));
+                .add(Json.of("apiVersion", "v1", "kind", "Node", "name", name, "uid", uid));
         return Json.of(
                 "apiVersion",
                 Resource.LEASES.apiVersion(),
@@ -143,7 +136,7 @@ final class Heartbeat {
                 metadata,
                 "spec",
                 Json.of(
-                        "holderIdentity", node.name(),
+                        "holderIdentity", name,
                         "leaseDurationSeconds", LEASE_SECONDS,
                         "renewTime", KubeObject.microTime(clock.instant())));
     }
@@ -151,7 +144,7 @@ final class Heartbeat {
     private ObjectNode renewed(KubeObject current) {
         ObjectNode tree = current.copy();
         tree.withObjectProperty("spec")
-                .put("holderIdentity", node.name())
+                .put("holderIdentity", name)
                 .put("leaseDurationSeconds", LEASE_SECONDS)
                 .put("renewTime", KubeObject.microTime(clock.instant()));
         return tree;

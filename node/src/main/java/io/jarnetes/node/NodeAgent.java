@@ -31,8 +31,6 @@ import tools.jackson.databind.node.ObjectNode;
 /** One simulated node: it registers, sends heartbeats, and runs its pods. */
 final class NodeAgent implements AutoCloseable {
 
-    private static final int POD_WORKERS = 4;
-
     /** Faster attempts would only slow an API server that is starting. */
     private static final Duration RETRY = Duration.ofMillis(200);
 
@@ -59,7 +57,7 @@ final class NodeAgent implements AutoCloseable {
     private final ReconcileLoop<String> loop;
 
     /** By the pods' UIDs. */
-    private final Map<String, PodMemory> memories = new ConcurrentHashMap<>();
+    private final Map<String, PodMemory.Saved> memories = new ConcurrentHashMap<>();
 
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final Tasks tasks;
@@ -130,7 +128,12 @@ final class NodeAgent implements AutoCloseable {
         logServer.add(logs);
         this.loop =
                 new ReconcileLoop<>(
-                        "pods-" + node.name(), POD_WORKERS, time, log, supervisor, this::reconcile);
+                        "pods-" + node.name(),
+                        NodeCommons.podWorkers(config.nodes().size()),
+                        time,
+                        log,
+                        supervisor,
+                        this::reconcile);
         this.thread =
                 Thread.ofVirtual()
                         .name("node-" + node.name())
@@ -148,10 +151,18 @@ final class NodeAgent implements AutoCloseable {
 
     private void run(ScheduledExecutorService timer, Supervisor supervisor) {
         try {
-            KubeObject registered = register();
+            String uid = register().uid();
             ready.complete(null);
             log.info("Successfully registered node");
-            new Heartbeat(client, registered, node.index(), clock, nodeStatus::heard, tasks, log)
+            new Heartbeat(
+                            client,
+                            node.name(),
+                            uid,
+                            node.index(),
+                            clock,
+                            nodeStatus::heard,
+                            tasks,
+                            log)
                     .start(timer, supervisor);
             pods.handle(new PodHandler());
             pods.start();
@@ -223,7 +234,14 @@ final class NodeAgent implements AutoCloseable {
         if (pod == null || (mirrors != null && !mirrors.isSimulated(pod))) {
             return;
         }
-        admission.admit(pod).ifPresentOrElse(why -> reject(pod, why), () -> advance(pod));
+        try {
+            admission.admit(pod).ifPresentOrElse(why -> reject(pod, why), () -> advance(pod));
+        } finally {
+            // The pod may have gone during its step.
+            if (pods.get(key).filter(now -> now.uid().equals(pod.uid())).isEmpty()) {
+                forget(pod);
+            }
+        }
     }
 
     private void reject(Pod pod, Rejection rejection) {
@@ -238,7 +256,7 @@ final class NodeAgent implements AutoCloseable {
 
     private void advance(Pod pod) {
         PodMemory memory =
-                memories.getOrDefault(pod.uid(), new PodMemory()).next(monotonic.instant());
+                memories.getOrDefault(pod.uid(), PodMemory.Saved.NOTHING).next(monotonic.instant());
         PodLifecycle.Host host =
                 new PodLifecycle.Host(
                         addresses.node(),
@@ -252,7 +270,7 @@ final class NodeAgent implements AutoCloseable {
             if (status != null) {
                 write(pod, status);
             }
-            remember(pod, memory);
+            memories.put(pod.uid(), memory.save());
             for (PodEvents.Event event : step.events()) {
                 ObjectNode about = MirrorPods.reference(pod, event.fieldPath());
                 events.record(about, event.type(), event.reason(), "", event.message());
@@ -280,11 +298,12 @@ final class NodeAgent implements AutoCloseable {
         }
     }
 
-    private void remember(Pod pod, PodMemory memory) {
-        memories.put(pod.uid(), memory);
-        // The pod may have gone during its step.
-        if (pods.get(pod.key()).filter(now -> now.uid().equals(pod.uid())).isEmpty()) {
-            memories.remove(pod.uid());
+    private void forget(KubeObject pod) {
+        memories.remove(pod.uid());
+        admission.forget(pod.uid());
+        events.forget(pod);
+        synchronized (addresses) {
+            addresses.release(pod.uid());
         }
     }
 
@@ -307,12 +326,18 @@ final class NodeAgent implements AutoCloseable {
     }
 
     private String address(Pod pod) {
+        keepAddress(pod);
+        synchronized (addresses) {
+            return addresses.assign(pod.uid());
+        }
+    }
+
+    private void keepAddress(Pod pod) {
         synchronized (addresses) {
             String known = pod.podIp();
             if (!known.isEmpty() && !known.equals(addresses.node())) {
                 addresses.keep(pod.uid(), known);
             }
-            return addresses.assign(pod.uid());
         }
     }
 
@@ -347,6 +372,8 @@ final class NodeAgent implements AutoCloseable {
 
         @Override
         public void added(KubeObject pod) {
+            // After a restart, a new Pod may have its step before the older ones.
+            keepAddress(new Pod(pod));
             loop.add(pod.key());
         }
 
@@ -359,11 +386,7 @@ final class NodeAgent implements AutoCloseable {
         @Override
         public void deleted(KubeObject pod) {
             logs.changed(pod);
-            memories.remove(pod.uid());
-            admission.forget(pod.uid());
-            synchronized (addresses) {
-                addresses.release(pod.uid());
-            }
+            forget(pod);
         }
     }
 }

@@ -16,10 +16,12 @@ record NodeCommons(ClientLoop network, PartTable parts, Semaphore podTurns, Sema
      * A thousand nodes could have five thousand requests in the server at once, and every Lease
      * would wait behind them. Heartbeats and the status of Nodes need no turn.
      */
-    private static final int POD_TURNS = 32;
+    static final int POD_TURNS = 32;
 
     /** A Pod has more Events than changes of its status, and they mustn't fall behind. */
     private static final int EVENT_TURNS = 2 * POD_TURNS;
+
+    private static final int MAX_POD_WORKERS = 4;
 
     NodeCommons() {
         this(
@@ -27,5 +29,12 @@ record NodeCommons(ClientLoop network, PartTable parts, Semaphore podTurns, Sema
                 new PartTable(),
                 new Semaphore(POD_TURNS, true),
                 new Semaphore(EVENT_TURNS, true));
+    }
+
+    /**
+     * The threads of each node. Far more threads than turns would only wait, and hold their stacks.
+     */
+    static int podWorkers(int nodes) {
+        return Math.clamp(MAX_POD_WORKERS * POD_TURNS / nodes, 1, MAX_POD_WORKERS);
     }
 }

@@ -22,11 +22,16 @@ final class PodMemory {
     private final Instant tick;
     private @Nullable Duration again;
 
-    private record Pause(String image, Duration length) {}
+    record Pause(String image, Duration length) {}
 
-    /** The memory of a pod that the node hasn't seen yet. */
-    PodMemory() {
-        this(Map.of(), Map.of(), Instant.EPOCH);
+    /** The little that has to last from one step to the next. */
+    record Saved(Map<String, Instant> times, Map<String, Pause> pauses) {
+        static final Saved NOTHING = new Saved(Map.of(), Map.of());
+
+        /** The memory for a step at this time of the monotonic clock. */
+        PodMemory next(Instant later) {
+            return new PodMemory(times, pauses, later);
+        }
     }
 
     private PodMemory(Map<String, Instant> before, Map<String, Pause> pauses, Instant tick) {
@@ -35,9 +40,8 @@ final class PodMemory {
         this.tick = tick;
     }
 
-    /** The memory for a step at this time of the monotonic clock. */
-    PodMemory next(Instant later) {
-        return new PodMemory(times, pauses, later);
+    Saved save() {
+        return new Saved(Map.copyOf(times), Map.copyOf(pauses));
     }
 
     /**

@@ -39,7 +39,7 @@ final class LifecycleTranscript implements Transcripts.Interpreter {
 
     private final Map<String, KubeObject> objects = new HashMap<>();
     private KubeObject pod = KubeObject.of(Trees.object());
-    private PodMemory memory = new PodMemory();
+    private PodMemory memory = PodMemory.Saved.NOTHING.next(Instant.EPOCH);
     private boolean checks = true;
 
     @Override
@@ -47,12 +47,12 @@ final class LifecycleTranscript implements Transcripts.Interpreter {
         Command command = Command.of(line);
         switch (command.verb()) {
             case "pod" -> {
-                memory = new PodMemory();
+                memory = PodMemory.Saved.NOTHING.next(Instant.EPOCH);
                 KubeObject plain = TestObjects.with(TestObjects.pod("p"), "{'status': null}");
                 pod = TestObjects.merged(plain, command.body());
             }
             case "unchecked" -> checks = false;
-            case "restart" -> memory = new PodMemory();
+            case "restart" -> memory = PodMemory.Saved.NOTHING.next(Instant.EPOCH);
             case "object" -> {
                 KubeObject object = KubeObject.of(command.body());
                 objects.put(object.kind() + "/" + object.name(), object);
@@ -80,7 +80,7 @@ final class LifecycleTranscript implements Transcripts.Interpreter {
 
     private List<String> step(double seconds) {
         Instant now = BEGIN.plusMillis(Math.round(seconds * 1000));
-        memory = memory.next(now);
+        memory = memory.save().next(now);
         References.Lookup lookup =
                 (resource, name) -> Optional.ofNullable(objects.get(resource.kind() + "/" + name));
         var host = new PodLifecycle.Host("192.168.49.3", "10.200.0.2", checks, lookup, null);

@@ -53,7 +53,7 @@ class PodLifecycleTest {
     }
 
     private static PodLifecycle.Step step(Pod pod, Instant now) {
-        return PodLifecycle.step(pod, host(null), new PodMemory(), now);
+        return PodLifecycle.step(pod, host(null), PodMemory.Saved.NOTHING.next(Instant.EPOCH), now);
     }
 
     private static Pod after(Pod pod, PodLifecycle.Step step) {
@@ -92,11 +92,14 @@ class PodLifecycleTest {
                         with(
                                 POD,
                                 "{'metadata': {'annotations': {'jarnetes.io/exit-after': '1s'}}}"));
-        PodMemory memory = new PodMemory().next(NOW);
+        PodMemory memory = PodMemory.Saved.NOTHING.next(NOW);
         PodLifecycle.step(pod, host(null), memory, NOW);
         PodLifecycle.Step later =
                 PodLifecycle.step(
-                        pod, host(null), memory.next(NOW.plusSeconds(1)), NOW.minusSeconds(3600));
+                        pod,
+                        host(null),
+                        memory.save().next(NOW.plusSeconds(1)),
+                        NOW.minusSeconds(3600));
         assertThat(after(pod, later).containerStatuses().getFirst().restartCount()).isEqualTo(1);
     }
 
@@ -182,7 +185,10 @@ class PodLifecycleTest {
                 after(
                         asked,
                         PodLifecycle.step(
-                                asked, host(refusal), new PodMemory(), NOW.plusSeconds(1)));
+                                asked,
+                                host(refusal),
+                                PodMemory.Saved.NOTHING.next(Instant.EPOCH),
+                                NOW.plusSeconds(1)));
         assertThat(waiting.condition("PodResizePending").reason()).isEqualTo("Deferred");
         assertThat(
                         Trees.text(

@@ -12,6 +12,7 @@ import io.jarnetes.kubeclient.TestObjects;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.tests.support.Eventually;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -22,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Whole nodes with a fake apiserver. */
 class SimulatedNodesTest {
@@ -367,5 +370,54 @@ class SimulatedNodesTest {
                                 .sorted()
                                 .toList()
                                 .equals(List.of("FailedNodePorts", "Running")));
+    }
+
+    @Test
+    void afterARestartANewPodDoesNotGetTheAddressOfAnOlderOne() {
+        for (int i = 0; i < 20; i++) {
+            pod("new-" + i, "a", "");
+        }
+        pod("old", "a", "");
+        ObjectNode old = pod("old").copy();
+        old.withObjectProperty("status").put("podIP", "10.200.0.2");
+        store.put(Resource.PODS, KubeObject.of(old));
+        start("a");
+        cluster.settle();
+        assertThat(store.list(Resource.PODS, "ns"))
+                .extracting(pod -> pod.text("status", "podIP"))
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aLeaseIsWrittenWhileAllTurnsForPodsAreTaken() {
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        AtomicInteger stuck = new AtomicInteger();
+        CompletableFuture<Void> full = new CompletableFuture<>();
+        server.refuse(request -> {
+            String text = request.toString();
+            if (text.startsWith("PATCH pods")) {
+                if (stuck.incrementAndGet() == NodeCommons.POD_TURNS) {
+                    full.complete(null);
+                }
+                released.join();
+            } else if (text.startsWith("GET leases")) {
+                // The first beat reads, and so its write begins behind the backlog.
+                full.join();
+            }
+            return null;
+        });
+        String[] names = IntStream.range(0, 10).mapToObj(i -> "n" + i).toArray(String[]::new);
+        for (int i = 0; i < 40; i++) {
+            pod("web-" + i, names[i % names.length], "");
+        }
+        start(names);
+        try {
+            Eventually.until(
+                    "all Leases",
+                    () -> store.list(Resource.LEASES, "kube-node-lease").size() == names.length);
+            assertThat(stuck).hasValue(NodeCommons.POD_TURNS);
+        } finally {
+            released.complete(null);
+        }
     }
 }
