@@ -50,6 +50,7 @@ final class FollowUps {
         figures.attempt("later", () -> faults.addTo(figures, "later."));
         timeWithWriter("node.stop", this::stopNode);
         timeWithWriter("node.start", this::startNode);
+        figures.attempt("node", () -> addOthersUnready("node"));
         timeWithWriter("snapshot", () -> jarnetes("snapshot", "save", "large"));
         restart();
         timeWithWriter("delete", this::deleteAll);
@@ -141,6 +142,13 @@ final class FollowUps {
         awaitPodsOfNode(true);
     }
 
+    /** The nodes that were unready until now, although nobody has stopped them. */
+    private void addOthersUnready(String step) throws IOException, InterruptedException {
+        long others = faults.everUnready().stream().filter(node -> !node.equals(NODE)).count();
+        figures.beside(
+                step + ".others.unready", "nodes", (double) others, "all nodes", cluster.nodes);
+    }
+
     private void awaitPodsOfNode(boolean ready) throws IOException, InterruptedException {
         String path = "/api/v1/pods?fieldSelector=spec.nodeName%3D" + NODE;
         cluster.await(
@@ -190,13 +198,7 @@ final class FollowUps {
                             (double) api.count("pods"),
                             "those wanted",
                             load.readyPods() + load.replicas);
-                    figures.alone(
-                            "restart.nodes.unready",
-                            "nodes",
-                            (double)
-                                    faults.everUnready().stream()
-                                            .filter(node -> !node.equals(NODE))
-                                            .count());
+                    addOthersUnready("restart");
                     figures.alone("restart.rss", "MiB", cluster.rssMib());
                     figures.alone("restart.heap", "MiB", load.liveHeapMib("restart"));
                 });
