@@ -58,11 +58,13 @@ final class MemberChanges implements StoreReader.Changes {
 
     @Override
     public List<KeyChange> next(Duration wait) {
-        if (!stillBest.getAsBoolean()) {
-            throw new ReadException("the member has fallen behind the others");
-        }
         WatchResponse response = receive(wait);
         if (response == null) {
+            // A member that still sends is kept: a garbage collection can change which one looks
+            // best.
+            if (!stillBest.getAsBoolean()) {
+                throw new ReadException("the member has fallen behind the others");
+            }
             return List.of();
         }
         if (response.getCompactRevision() > 0) {
