@@ -5,12 +5,14 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http2.DefaultHttp2PingFrame;
 import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FrameCodec;
 import io.netty.handler.codec.http2.Http2FrameCodecBuilder;
 import io.netty.handler.codec.http2.Http2GoAwayFrame;
+import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2MultiplexHandler;
 import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.codec.http2.Http2SettingsFrame;
@@ -197,6 +199,7 @@ abstract sealed class PooledConnection {
             Http2FrameCodec codec =
                     Http2FrameCodecBuilder.forClient()
                             .initialSettings(settings)
+                            .headerSensitivityDetector((name, _) -> rarelyRepeats(name))
                             // Closes at once, without waiting for open streams.
                             .gracefulShutdownTimeoutMillis(0)
                             .build();
@@ -211,6 +214,12 @@ abstract sealed class PooledConnection {
                             codec,
                             new Http2MultiplexHandler(new ChannelInboundHandlerAdapter()),
                             connection.new Control(ready));
+        }
+
+        /** Such headers would fill the HPACK tables at both ends: 10 kB for each node. */
+        private static boolean rarelyRepeats(CharSequence header) {
+            return Http2Headers.PseudoHeaderName.PATH.value().contentEquals(header)
+                    || HttpHeaderNames.CONTENT_LENGTH.contentEquals(header);
         }
 
         @Override
