@@ -59,7 +59,7 @@ final class Heartbeat {
             ApiClient client,
             String name,
             String uid,
-            int index,
+            int position,
             Clock clock,
             Runnable onRenewal,
             Tasks tasks,
@@ -67,7 +67,7 @@ final class Heartbeat {
         this.client = client.withTimeout(TIMEOUT);
         this.name = name;
         this.uid = uid;
-        this.group = index / GROUP_SIZE % GROUPS;
+        this.group = position / GROUP_SIZE % GROUPS;
         this.clock = clock;
         this.onRenewal = onRenewal;
         this.tasks = tasks;

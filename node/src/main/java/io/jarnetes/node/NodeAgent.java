@@ -63,8 +63,12 @@ final class NodeAgent implements AutoCloseable {
     private final Tasks tasks;
     private final Thread thread;
 
+    /**
+     * @param position among the nodes of this program
+     */
     NodeAgent(
             SimulatedNode node,
+            int position,
             SimulatedNodesConfig config,
             LogServer logServer,
             NodeCommons commons,
@@ -137,7 +141,8 @@ final class NodeAgent implements AutoCloseable {
         this.thread =
                 Thread.ofVirtual()
                         .name("node-" + node.name())
-                        .unstarted(supervisor.vital(() -> run(timer, supervisor)));
+                        .unstarted(
+                                supervisor.vital(() -> run(position, commons, timer, supervisor)));
     }
 
     void start() {
@@ -149,21 +154,20 @@ final class NodeAgent implements AutoCloseable {
         return ready;
     }
 
-    private void run(ScheduledExecutorService timer, Supervisor supervisor) {
+    private void run(
+            int position,
+            NodeCommons commons,
+            ScheduledExecutorService timer,
+            Supervisor supervisor) {
         try {
             String uid = register().uid();
             ready.complete(null);
             log.info("Successfully registered node");
-            new Heartbeat(
-                            client,
-                            node.name(),
-                            uid,
-                            node.index(),
-                            clock,
-                            nodeStatus::heard,
-                            tasks,
-                            log)
+            new Heartbeat(client, node.name(), uid, position, clock, nodeStatus::heard, tasks, log)
                     .start(timer, supervisor);
+            // After a restart, the Pods of the first nodes would keep the last ones from renewing
+            // their Leases in time.
+            commons.allStarted().await();
             pods.handle(new PodHandler());
             pods.start();
             loop.start();
@@ -358,11 +362,15 @@ final class NodeAgent implements AutoCloseable {
         podClient.delete(Resource.PODS.path(pod), options);
     }
 
-    @Override
-    public void close() {
+    void stopWork() {
         thread.interrupt();
         loop.close();
         pods.close();
+    }
+
+    @Override
+    public void close() {
+        stopWork();
         events.close();
         client.close();
     }

@@ -2,15 +2,22 @@ package io.jarnetes.node;
 
 import io.jarnetes.kubeclient.http.ClientLoop;
 import io.jarnetes.kubeclient.informers.PartTable;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 
 /**
- * What the clients of a program's nodes share. Each still has its own connection and credentials.
+ * What a program's nodes share. Each still has its own connection and credentials.
  *
  * @param podTurns limits the requests for running Pods
  * @param eventTurns limits the writes of Events
+ * @param allStarted opens when no node waits for its start any more
  */
-record NodeCommons(ClientLoop network, PartTable parts, Semaphore podTurns, Semaphore eventTurns) {
+record NodeCommons(
+        ClientLoop network,
+        PartTable parts,
+        Semaphore podTurns,
+        Semaphore eventTurns,
+        CountDownLatch allStarted) {
 
     /**
      * A thousand nodes could have five thousand requests in the server at once, and every Lease
@@ -28,7 +35,8 @@ record NodeCommons(ClientLoop network, PartTable parts, Semaphore podTurns, Sema
                 new ClientLoop(),
                 new PartTable(),
                 new Semaphore(POD_TURNS, true),
-                new Semaphore(EVENT_TURNS, true));
+                new Semaphore(EVENT_TURNS, true),
+                new CountDownLatch(1));
     }
 
     /**

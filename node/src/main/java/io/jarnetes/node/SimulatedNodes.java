@@ -39,6 +39,7 @@ public final class SimulatedNodes extends RunningComponent {
     private final ScheduledExecutorService heartbeats =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().name("node-heartbeats").daemon().factory());
+    private final NodeCommons commons = new NodeCommons();
     private final LogServer logs;
     private @Nullable VolumeProvisioner provisioner;
 
@@ -64,15 +65,15 @@ public final class SimulatedNodes extends RunningComponent {
                                 log),
                         log);
         Supervisor supervisor = nodes.supervisor;
-        NodeCommons commons = new NodeCommons();
         try {
             for (SimulatedNodesConfig.SimulatedNode node : config.nodes()) {
                 nodes.agents.add(
                         new NodeAgent(
                                 node,
+                                nodes.agents.size(),
                                 config,
                                 nodes.logs,
-                                commons,
+                                nodes.commons,
                                 nodes.heartbeats,
                                 time,
                                 log,
@@ -115,7 +116,11 @@ public final class SimulatedNodes extends RunningComponent {
 
     /** Starts a waiting node, and another one when that is ready. */
     private synchronized void startNext(Iterator<NodeAgent> waiting) {
-        if (closed || !waiting.hasNext()) {
+        if (closed) {
+            return;
+        }
+        if (!waiting.hasNext()) {
+            commons.allStarted().countDown();
             return;
         }
         NodeAgent agent = waiting.next();
@@ -153,6 +158,8 @@ public final class SimulatedNodes extends RunningComponent {
         closed = true;
         heartbeats.shutdownNow();
         logs.close();
+        // Each node would otherwise wait for its Events behind the writes of all later ones.
+        agents.forEach(NodeAgent::stopWork);
         agents.forEach(NodeAgent::close);
         if (provisioner != null) {
             provisioner.close();

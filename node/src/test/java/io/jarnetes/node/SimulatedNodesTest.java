@@ -420,4 +420,19 @@ class SimulatedNodesTest {
             released.complete(null);
         }
     }
+
+    @Test
+    void manyNodesRegisterBeforeAnyListsItsPods() {
+        AtomicInteger fewest = new AtomicInteger(Integer.MAX_VALUE);
+        server.refuse(request -> {
+            if (request.resource().equals(Resource.PODS)) {
+                fewest.accumulateAndGet(store.list(Resource.NODES, "").size(), Math::min);
+            }
+            return null;
+        });
+        start(IntStream.range(0, 60).mapToObj(i -> "n" + i).toArray(String[]::new));
+        cluster.settle();
+        // Up to 18 may still be registering.
+        assertThat(fewest.get()).isBetween(42, 60);
+    }
 }
