@@ -30,7 +30,8 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * <p>Most writes of a new Pod are Events, and nothing depends on them. So they wait while the
  * program has a backlog of other writes ({@link WriteLoad}), and keep the time at which they
- * occurred. The wait ends for a warning, after half a minute, and when the queue is half full.
+ * occurred. The wait ends for a warning, after half a minute, and when {@value #MAX_WAITING} wait
+ * for one writer.
  */
 public final class EventRecorder implements AutoCloseable {
 
@@ -42,8 +43,13 @@ public final class EventRecorder implements AutoCloseable {
         EVENTS_V1
     }
 
-    /** The half that waiting never fills is as long as client-go's queue. */
-    private static final int QUEUE_LENGTH = 2000;
+    /**
+     * For all writers together. A single writer falls behind while a cluster is filled, and a
+     * thousand ReplicaSets have 25,000 occurrences.
+     */
+    private static final int QUEUE_LENGTH = 32_000;
+
+    private static final int MAX_WAITING = 1000;
 
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
 
@@ -135,7 +141,7 @@ public final class EventRecorder implements AutoCloseable {
         int count = style == Style.CORE ? 1 : ApiClient.MAX_IN_FLIGHT;
         Thread.Builder threads = Thread.ofVirtual().name("events-" + component);
         for (int i = 0; i < count; i++) {
-            BlockingQueue<Item> queue = new LinkedBlockingQueue<>(QUEUE_LENGTH);
+            BlockingQueue<Item> queue = new LinkedBlockingQueue<>(QUEUE_LENGTH / count);
             writers.add(new Writer(queue, threads.start(supervisor.vital(() -> write(queue)))));
         }
     }
@@ -244,7 +250,7 @@ public final class EventRecorder implements AutoCloseable {
         return client.writes().isBusy()
                 && !closing
                 && Duration.between(next.time(), clock.instant()).abs().compareTo(LONGEST_WAIT) < 0
-                && behind.size() < QUEUE_LENGTH / 2
+                && behind.size() < MAX_WAITING
                 && urgent.get() == 0;
     }
 

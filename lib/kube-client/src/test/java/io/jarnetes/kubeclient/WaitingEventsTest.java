@@ -82,12 +82,12 @@ class WaitingEventsTest {
     }
 
     @Test
-    void halfOfTheQueueWaitsUntilTheBacklogIsOver() {
+    void aThousandWaitUntilTheBacklogIsOver() {
         int count = 1_100;
         for (int i = 0; i < count; i++) {
             record("web-" + i, "Normal");
         }
-        Eventually.until("the Events beyond half of the queue", () -> stored().size() >= 100);
+        Eventually.until("the Events beyond a thousand", () -> stored().size() >= 100);
         assertThat(stored()).hasSize(100);
         client.writes().end(true);
         awaitStored(count);
@@ -125,7 +125,7 @@ class WaitingEventsTest {
                     recorded.join();
                     return null;
                 });
-        for (int i = 0; i < 3_000; i++) {
+        for (int i = 0; i < 40_000; i++) {
             record("busy", "Normal");
         }
         record("other", "Warning");
