@@ -26,7 +26,6 @@ final class HeapGauge {
     private final LongSupplier weight;
     private final LongSupplier nanos;
     private final long stepBytes;
-    private final long fullBytes;
     private final long exhaustedBytes;
     private final long restNanos;
     private final BargingLock lock = new BargingLock();
@@ -38,6 +37,7 @@ final class HeapGauge {
     private long markWeight;
     private volatile Level level = Level.ROOM;
     private volatile long liveBytes;
+    private volatile long fullBytes;
 
     /**
      * @param weight {@link Stored#weightBytes} of all objects
@@ -48,9 +48,14 @@ final class HeapGauge {
         this.nanos = nanos;
         long usable = heap.usableBytes();
         this.stepBytes = usable / 16;
-        this.fullBytes = usable / 4 * 3;
-        this.exhaustedBytes = usable / 8 * 7;
+        this.fullBytes = 12 * stepBytes;
+        this.exhaustedBytes = 14 * stepBytes;
         this.restNanos = Heap.mebibytes(usable) * REST_NANOS_PER_MEBIBYTE;
+    }
+
+    /** Lowers the limit, to half of the heap at most, so that this growth won't exhaust it. */
+    void expect(long growthBytes) {
+        fullBytes = Math.clamp(exhaustedBytes - growthBytes, 8 * stepBytes, 12 * stepBytes);
     }
 
     /** The last result. Never waits. */

@@ -27,6 +27,8 @@ public final class MemoryGuard implements AdmissionPlugin {
     /** A start can fill a heap that is too small within a second, and should say so first. */
     private static final Duration INTERVAL = Duration.ofMillis(100);
 
+    private static final int ROUNDS_PER_ESTIMATE = 10;
+
     /** Limits our controllers' back-off, so that they go on soon after a clean-up. */
     private static final int RETRY_SECONDS = 10;
 
@@ -35,6 +37,7 @@ public final class MemoryGuard implements AdmissionPlugin {
     private final HeapGauge gauge;
     private final Supervisor supervisor;
     private final Log log;
+    private volatile long growthBytes;
     private volatile boolean closed;
 
     @Inject
@@ -88,7 +91,7 @@ public final class MemoryGuard implements AdmissionPlugin {
     }
 
     private Shortage shortage(List<Shortage.Part> largest) {
-        return new Shortage(gauge.liveBytes(), heap.sizeBytes(), largest);
+        return new Shortage(gauge.liveBytes(), growthBytes, heap.sizeBytes(), largest);
     }
 
     /** Until {@link #close}, warns whenever the heap becomes full, even without a write. */
@@ -98,7 +101,11 @@ public final class MemoryGuard implements AdmissionPlugin {
 
     private void follow(Consumer<String> warnings) {
         boolean wasFull = false;
-        while (!closed) {
+        for (long round = 0; !closed; round++) {
+            if (round % ROUNDS_PER_ESTIMATE == 0) {
+                growthBytes = PodGrowth.bytes(storage, heap.usableBytes() / 8);
+                gauge.expect(growthBytes);
+            }
             boolean full = gauge.follow() != Level.ROOM;
             if (full && !wasFull) {
                 Shortage now = explained();

@@ -12,9 +12,10 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * A full heap, as refusals, {@code up} and {@code status} describe it.
  *
+ * @param growthBytes see {@link PodGrowth}
  * @param largest the resources that take most of it, in that order
  */
-public record Shortage(long liveBytes, long heapBytes, List<Part> largest) {
+public record Shortage(long liveBytes, long growthBytes, long heapBytes, List<Part> largest) {
 
     /**
      * @param namespace that of most of the objects, or empty
@@ -47,11 +48,20 @@ public record Shortage(long liveBytes, long heapBytes, List<Part> largest) {
         return Heap.mebibytes(liveBytes)
                 + " MiB are in use"
                 + (largest.isEmpty() ? "" : ", above all for ")
-                + largest.stream().map(Part::text).collect(Collectors.joining("; and for "));
+                + largest.stream().map(Part::text).collect(Collectors.joining("; and for "))
+                + (growthBytes == 0
+                        ? ""
+                        : "; Pods that wait to start will need "
+                                + Heap.mebibytes(growthBytes)
+                                + " MiB more");
     }
 
     public ObjectNode tree() {
-        ObjectNode tree = Trees.object().put("liveBytes", liveBytes).put("heapBytes", heapBytes);
+        ObjectNode tree =
+                Trees.object()
+                        .put("liveBytes", liveBytes)
+                        .put("growthBytes", growthBytes)
+                        .put("heapBytes", heapBytes);
         ArrayNode parts = tree.putArray("largest");
         for (Part part : largest) {
             parts.addObject()
@@ -68,6 +78,7 @@ public record Shortage(long liveBytes, long heapBytes, List<Part> largest) {
     public static Shortage of(JsonNode tree) {
         return new Shortage(
                 tree.path("liveBytes").asLong(0),
+                tree.path("growthBytes").asLong(0),
                 tree.path("heapBytes").asLong(0),
                 Trees.items(tree, "largest").stream().map(Shortage::part).toList());
     }

@@ -127,6 +127,18 @@ final class HeapGaugeTest {
     }
 
     @Test
+    void expectedGrowthLowersTheLimitToHalfAtMost() {
+        gauge.expect(200 << 20);
+        live = 120;
+        assertThat(afterRest()).isEqualTo(Level.ROOM);
+        gauge.expect(60 << 20);
+        live = 160;
+        assertThat(afterRest()).isEqualTo(Level.ROOM);
+        live = 170;
+        assertThat(afterRest()).isEqualTo(Level.FULL);
+    }
+
+    @Test
     void aFewObjectsInAnotherProgramsHeapNeedNoReserve() {
         weight = 5;
         live = 210;

@@ -155,13 +155,17 @@ class FullClusterTest {
                         List.of("-Xmx" + heapMebibytes + "m", "-XX:+ExitOnOutOfMemoryError"));
         if (test.collector() == Collector.G1) {
             flags.addAll(List.of("-XX:-UseSerialGC", "-XX:+UseG1GC"));
+        } else {
+            flags.addAll(List.of("-Xms64m", "-XX:NewSize=40m", "-XX:SurvivorRatio=4"));
         }
+        // With enough nodes, the Pods start and grow after they have been accepted.
+        int nodes = test.equals(new Case(Filler.PODS, Collector.G1)) ? 100 : 2;
         starts.add(
                 Jar.start(
                         dir,
                         List.of(),
                         flags,
-                        List.of("up", "--data-dir=data", "--ephemeral-ports")));
+                        List.of("up", "--data-dir=data", "--ephemeral-ports", "--nodes=" + nodes)));
         return starts.getLast();
     }
 
