@@ -35,6 +35,10 @@ final class HeapGauge {
 
     private long markNanos;
     private long markWeight;
+
+    /** Doubles while deletions free too little: a deleted collection is held until its answer. */
+    private long cleanUpBytes;
+
     private volatile Level level = Level.ROOM;
     private volatile long liveBytes;
     private volatile long fullBytes;
@@ -93,11 +97,15 @@ final class HeapGauge {
             return;
         }
         if (!marked) {
+            cleanUpBytes = stepBytes;
             mark(stored);
         }
-        if (Math.abs(stored - markWeight) >= stepBytes
+        boolean cleaned = markWeight - stored >= cleanUpBytes;
+        if (cleaned
+                || stored - markWeight >= stepBytes
                 || (again && nanos.getAsLong() - markNanos >= restNanos)
                 || (level != Level.EXHAUSTED && heap.leftBytes() >= exhaustedBytes)) {
+            cleanUpBytes = cleaned ? 2 * cleanUpBytes : stepBytes;
             heap.collect();
             liveBytes = heap.leftBytes();
             level = levelOf(liveBytes, stored);

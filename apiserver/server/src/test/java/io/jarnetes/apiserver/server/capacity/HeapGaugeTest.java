@@ -106,6 +106,16 @@ final class HeapGaugeTest {
     }
 
     @Test
+    void deletionsThatFreeNothingYetCauseFewCollections() {
+        weight = 800;
+        fill();
+        for (; weight > 100; weight--) {
+            assertThat(gauge.follow()).isEqualTo(Level.FULL);
+        }
+        assertThat(collections).isBetween(1, 6);
+    }
+
+    @Test
     void aFullHeapIsCollectedOnlyForThoseWhoAskAndOnceInARest() {
         fill();
         nanos += Duration.ofHours(1).toNanos();

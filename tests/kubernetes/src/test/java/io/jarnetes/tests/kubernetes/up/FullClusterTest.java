@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -141,10 +142,8 @@ class FullClusterTest {
         // A restart frees some memory, and the clean-up must work without that.
         fill(filler, up);
         shell().ok(filler.cleanUp);
-        shell().until(
-                        "kubectl create deployment new --image=nginx",
-                        text -> text.contains("created"));
-        shell().until("kubectl get deployment new", text -> text.contains("1/1"));
+        await("kubectl create deployment new --image=nginx", "created");
+        await("kubectl get deployment new", "1/1");
         assertThat(status()).doesNotContain(FULL);
         assertThat(up.runs()).isTrue();
     }
@@ -173,6 +172,12 @@ class FullClusterTest {
         return Tools.ofEnv(Files.readString(DataDirectory.envFile(dir.resolve("data")))).patient();
     }
 
+    private void await(String command, String wanted) throws IOException {
+        Jar up = starts.getLast();
+        shell().until(command, text -> text.contains(wanted) || !up.runs());
+        assertThat(up.runs()).as("whether `up` still runs").isTrue();
+    }
+
     private String status() throws IOException {
         try (Jar status = Jar.start(dir, List.of("status", "--data-dir=data"))) {
             status.await(240);
@@ -191,7 +196,7 @@ class FullClusterTest {
     private Set<String> fill(Filler filler, Jar up) throws Exception {
         if (filler == Filler.PODS) {
             up.awaitOutput(FULL);
-            shell().until("kubectl -n full get replicasets -o yaml", text -> text.contains(FULL));
+            await("kubectl -n full get replicasets -o yaml", FULL);
             return names(filler);
         }
         Set<String> names = ConcurrentHashMap.newKeySet();
@@ -225,11 +230,11 @@ class FullClusterTest {
     private static KubeObject create(ApiClient client, Filler filler) {
         ObjectNode object = Json.of("metadata", Json.of("generateName", "filler-"));
         if (filler == Filler.CONFIG_MAPS) {
-            object.putObject("data").put("text", "x".repeat(1_000_000));
+            object.putObject("data").put("text", UUID.randomUUID() + "x".repeat(1_000_000));
             return client.create("/api/v1/namespaces/full/configmaps", object);
         }
         object.put("apiVersion", "example.com/v1").put("kind", "Widget");
-        object.putObject("spec").put("text", "x".repeat(20_000));
+        object.putObject("spec").put("text", UUID.randomUUID() + "x".repeat(20_000));
         return client.create("/apis/example.com/v1/namespaces/full/widgets", object);
     }
 

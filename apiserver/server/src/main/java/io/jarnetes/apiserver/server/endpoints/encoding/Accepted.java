@@ -107,7 +107,10 @@ public record Accepted(MediaType mediaType, Form form, boolean pretty) {
         return switch (as) {
             case "Table" -> Form.TABLE;
             case "PartialObjectMetadata" -> verb.equals("list") ? null : Form.PARTIAL;
-            case "PartialObjectMetadataList" -> verb.equals("list") ? Form.PARTIAL_LIST : null;
+            case "PartialObjectMetadataList" ->
+                    verb.equals("list") || verb.equals("deletecollection")
+                            ? Form.PARTIAL_LIST
+                            : null;
             default -> null;
         };
     }
