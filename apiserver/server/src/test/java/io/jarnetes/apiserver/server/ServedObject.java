@@ -37,6 +37,8 @@ record ServedObject(GroupVersionKind kind, String collection, String name) {
     static final String APPLY = "application/apply-patch+yaml";
     private static final String PROTOBUF = "application/vnd.kubernetes.protobuf";
     private static final String TABLE = JSON + ";as=Table;v=v1;g=meta.k8s.io";
+    private static final String METADATA =
+            JSON + ";as=PartialObjectMetadataList;v=v1;g=meta.k8s.io";
     private static final TreeCodec CODEC = TreeCodec.of(Schema.builtIn());
 
     String path() {
@@ -81,6 +83,8 @@ record ServedObject(GroupVersionKind kind, String collection, String name) {
                     object,
                     ExtremeValues.json(Objects.requireNonNull(events.readLine())).path("object"));
         }
+        ObjectNode partial = object.deepCopy().retain("metadata");
+        assertSame("metadata", partial, JsonText.read(read(client, list, METADATA)).at("/items/0"));
         if (CODEC.hasProtobuf(kind)) {
             assertSame(
                     "protobuf list", object, decode(read(client, list, PROTOBUF)).at("/items/0"));

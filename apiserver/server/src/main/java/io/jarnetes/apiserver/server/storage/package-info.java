@@ -9,7 +9,8 @@
  *       client.
  * </ul>
  *
- * Threads: calls block; a {@code Cacher} has one virtual thread that reads its etcd watch.
+ * Threads: calls block; one virtual thread passes the changes in etcd to all caches. Events have no
+ * cache.
  */
 @NullMarked
 package io.jarnetes.apiserver.server.storage;

@@ -120,7 +120,7 @@ public final class Encoder {
 
     /** About how much memory {@link #list} takes until its result is sent. */
     public long memoryFor(Listing listing) {
-        if (listing.items() instanceof LazyItems) {
+        if (streams(listing)) {
             return StreamedList.MEMORY_BYTES;
         }
         // These forms consist of pieces of the stored JSON.
@@ -130,6 +130,13 @@ public final class Encoder {
                         : accepted.mediaType() == MediaType.JSON;
         return ListMemory.estimate(
                 listing.items(), pieces ? Form.OBJECT : accepted.form(), accepted.mediaType());
+    }
+
+    /** Whether the items are too many to have all their encodings in memory at once. */
+    private boolean streams(Listing listing) {
+        return listing.items() instanceof LazyItems
+                || (accepted.mediaType() == MediaType.PROTOBUF
+                        && ListMemory.tooLargeToCopy(listing.items()));
     }
 
     public Body list(Listing listing) {
@@ -260,7 +267,7 @@ public final class Encoder {
     }
 
     private static Pieces jsonPartialList(Listing listing) {
-        ObjectNode list = head("PartialObjectMetadataList", "meta.k8s.io/v1", listing);
+        ObjectNode list = partialHead(listing);
         list.putArray("items");
         return withItems(list, listing, (item, out) -> addPartial(item, item.metadataRange(), out));
     }
@@ -316,7 +323,8 @@ public final class Encoder {
     private Body protobufList(Listing listing) {
         ObjectNode list =
                 head(definition.listKind(), definition.groupVersion().toString(), listing);
-        if (listing.items() instanceof LazyItems items) {
+        if (streams(listing)) {
+            List<StoredObject> items = listing.items();
             // The size comes first, so each item is encoded twice.
             long size = items.stream().mapToLong(each -> versions.protobufItem(each).length).sum();
             return out -> {
@@ -343,7 +351,7 @@ public final class Encoder {
     }
 
     private ObjectNode partialList(Listing listing) {
-        ObjectNode list = head("PartialObjectMetadataList", "meta.k8s.io/v1", listing);
+        ObjectNode list = partialHead(listing);
         ArrayNode items = list.putArray("items");
         listing.items().forEach(each -> items.add(partial(each.metadata())));
         return list;
@@ -440,6 +448,10 @@ public final class Encoder {
             metadata.put("remainingItemCount", remaining);
         }
         return list;
+    }
+
+    private static ObjectNode partialHead(Listing listing) {
+        return head("PartialObjectMetadataList", "meta.k8s.io/v1", listing);
     }
 
     private static ObjectNode partial(@Nullable JsonNode metadata) {

@@ -16,7 +16,15 @@ final class ListMemory {
     /** A tree and its encoding take this many times the size of the JSON. */
     private static final int TREE_FACTOR = 6;
 
+    /** A list is copied as a whole only up to this part of the heap. */
+    private static final int HEAP_PART = 8;
+
     private ListMemory() {}
+
+    static boolean tooLargeToCopy(List<StoredObject> items) {
+        return items.stream().mapToLong(each -> each.json().length).sum()
+                > Runtime.getRuntime().maxMemory() / HEAP_PART;
+    }
 
     static long estimate(List<StoredObject> items, Accepted.Form form, MediaType type) {
         long all = 0;
