@@ -24,6 +24,7 @@ import io.netty.handler.ssl.ApplicationProtocolNegotiationHandler;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.nio.charset.StandardCharsets;
+import java.util.Set;
 
 /** The pipelines: TLS, then by ALPN HTTP/1.1 or HTTP/2, then {@link ExchangeHandler}. */
 final class Protocols {
@@ -48,6 +49,9 @@ final class Protocols {
 
     /** After this many delayed flushes, one is carried out. */
     private static final int MAX_FLUSHES = 256;
+
+    /** These headers would only fill HPACK's tables at both ends of every connection. */
+    private static final Set<String> RARELY_REPEATED = Set.of("audit-id", "content-length", "date");
 
     private Protocols() {}
 
@@ -157,6 +161,7 @@ final class Protocols {
                         .maxHeaderListSize(MAX_HEADER_BYTES);
         return Http2FrameCodecBuilder.forServer()
                 .initialSettings(settings)
+                .headerSensitivityDetector((name, _) -> RARELY_REPEATED.contains(name.toString()))
                 // Netty ends a connection after 200 cancelled requests in 30 seconds, and
                 // all its watches with it. Go's server, which clients are made for, counts
                 // requests that are still being served instead, and knows no limits for
