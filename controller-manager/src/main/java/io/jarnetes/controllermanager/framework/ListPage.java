@@ -1,6 +1,7 @@
 package io.jarnetes.controllermanager.framework;
 
 import io.jarnetes.kubeclient.ApiClient;
+import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import java.net.URLEncoder;
@@ -17,14 +18,19 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record ListPage(String address, List<KubeObject> items) {
     /** Few enough that even a busy server deletes them within the time limit of one request. */
-    public static final int SIZE = 200;
+    private static final int MAX_ITEMS = 200;
+
+    /** Even metadata can be large: kubectl apply copies the whole object into an annotation. */
+    private static final int FIRST_ITEMS = 10;
+
+    private static final long PAGE_BYTES = 2 << 20;
 
     /** The pages of a list. Each is requested when the iteration reaches it. */
     public static Iterable<ListPage> all(ApiClient client, String path, String accept) {
-        String first = path + "?limit=" + SIZE;
+
         return () ->
                 new Iterator<>() {
-                    private String address = first;
+                    private String address = path + "?limit=" + FIRST_ITEMS;
 
                     @Override
                     public boolean hasNext() {
@@ -47,11 +53,20 @@ public record ListPage(String address, List<KubeObject> items) {
                         address =
                                 token.isEmpty()
                                         ? ""
-                                        : first
+                                        : path
+                                                + "?limit="
+                                                + nextLimit(list)
                                                 + "&continue="
                                                 + URLEncoder.encode(token, StandardCharsets.UTF_8);
                         return page;
                     }
                 };
+    }
+
+    /** Pages grow in steps, because the next objects may be larger than the last ones. */
+    private static int nextLimit(ObjectNode list) {
+        long items = list.path("items").size();
+        long fitting = items * PAGE_BYTES / Json.bytes(list).length;
+        return Math.clamp(Math.min(fitting, 2 * items), 1, MAX_ITEMS);
     }
 }

@@ -2,7 +2,6 @@ package io.jarnetes.controllermanager.namespace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.controllermanager.framework.ListPage;
 import io.jarnetes.controllermanager.framework.World;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.Json;
@@ -112,7 +111,7 @@ class NamespaceControllerTest {
         try (World world = new World()) {
             world.store()
                     .create(Resource.NAMESPACES, "", Json.of("metadata", Json.of("name", "ns")));
-            int pods = 2 * ListPage.SIZE + 1;
+            int pods = 10 + 20 + 40;
             for (int i = 0; i < pods; i++) {
                 world.put(
                         Resource.PODS,
