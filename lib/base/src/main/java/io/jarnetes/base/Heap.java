@@ -29,6 +29,11 @@ public interface Heap {
     /** Collects all garbage, which may stop the process for about two seconds for each GiB. */
     void collect();
 
+    /** Whether this much may be live, as far as is known without a collection. */
+    default boolean mayHold(long bytes) {
+        return usedBytes() >= bytes && survivedBytes() >= bytes;
+    }
+
     static Heap ofThisProcess() {
         return new OfJvm();
     }

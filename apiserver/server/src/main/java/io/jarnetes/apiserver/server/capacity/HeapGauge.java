@@ -83,7 +83,7 @@ final class HeapGauge {
     }
 
     private Level look(boolean again) {
-        if (marked || (heap.usedBytes() >= fullBytes && heap.survivedBytes() >= fullBytes)) {
+        if (marked || heap.mayHold(fullBytes)) {
             lock.run(() -> update(again));
         }
         return level;

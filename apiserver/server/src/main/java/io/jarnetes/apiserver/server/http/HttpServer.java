@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.http;
 
 import io.jarnetes.apiserver.server.http.memory.ServerMemory;
+import io.jarnetes.base.Heap;
 import io.jarnetes.base.NettyTransport;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.net.server.ClientConnection;
@@ -56,7 +57,7 @@ public final class HttpServer implements AutoCloseable {
     private final ChannelGroup connections =
             new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
     private final InFlight inFlight = new InFlight();
-    private final ServerMemory memory = ServerMemory.of(Runtime.getRuntime().maxMemory());
+    private final ServerMemory memory = ServerMemory.of(Heap.ofThisProcess());
     private @Nullable Channel listener;
 
     /**

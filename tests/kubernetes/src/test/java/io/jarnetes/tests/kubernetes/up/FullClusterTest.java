@@ -44,7 +44,7 @@ import tools.jackson.databind.node.ObjectNode;
 class FullClusterTest {
     private static final String FULL = "memory is nearly full";
     private static final String CURE = "JAVA_TOOL_OPTIONS=-Xmx512m";
-    private static final int WRITERS = 4;
+    private static final int WRITERS = 12;
     private static final int MOST_ROUNDS = 30;
 
     private static final String CRD =

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 
 /**
@@ -21,10 +22,19 @@ public final class Reservations {
 
     private final long limitBytes;
     private final Duration maxWait;
+    private final IntSupplier factor;
     private final Map<Holder, Long> holders = new ConcurrentHashMap<>();
     private long usedBytes;
 
     Reservations(long limitBytes, Duration maxWait) {
+        this(limitBytes, maxWait, () -> 1);
+    }
+
+    /**
+     * @param factor how many times a new reservation counts at the moment
+     */
+    Reservations(long limitBytes, Duration maxWait, IntSupplier factor) {
+        this.factor = factor;
         this.limitBytes = limitBytes;
         this.maxWait = maxWait;
     }
@@ -41,7 +51,7 @@ public final class Reservations {
         release(holder);
         Set<Holder> stalled = Set.of();
         // Time is counted in looks, so that a pause of the whole process refuses nobody.
-        for (long looks = 1; !takeSoon(holder, Math.min(bytes, limitBytes / 4 * 3)); looks++) {
+        for (long looks = 1; !takeSoon(holder, counted(bytes)); looks++) {
             if (holder.closed()) {
                 throw new ResponseClosedException("the client closed the connection");
             }
@@ -52,6 +62,10 @@ public final class Reservations {
             }
             stalled = cancelStalled(stalled);
         }
+    }
+
+    private long counted(long bytes) {
+        return Math.min(bytes * factor.getAsInt(), limitBytes / 4 * 3);
     }
 
     /**

@@ -59,6 +59,17 @@ class ServerMemoryTest {
     }
 
     @Test
+    void inACrowdedHeapFewerRequestsFit() {
+        Reservations crowded = new Reservations(100, Duration.ZERO, () -> 4);
+        Request first = new Request();
+        crowded.reserve(first, 15);
+        assertThatThrownBy(() -> crowded.reserve(new Request(), 15))
+                .isInstanceOf(ApiException.class);
+        crowded.release(first);
+        crowded.reserve(new Request(), 15);
+    }
+
+    @Test
     void aCancelledRequestStopsWaiting() {
         memory.reserve(new Request(), 60);
         Request gone = new Request();
