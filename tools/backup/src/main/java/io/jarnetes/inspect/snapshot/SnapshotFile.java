@@ -76,6 +76,7 @@ public final class SnapshotFile {
     private static void copyWithHash(Path database, ZipOutputStream zip, Steps steps)
             throws IOException {
         long size = Files.size(database);
+        boolean lacksHash = size % SECTOR_BYTES == 0;
         MessageDigest digest = Digests.sha256();
         byte[] buffer = new byte[BUFFER_BYTES];
         try (InputStream in = Files.newInputStream(database)) {
@@ -83,10 +84,12 @@ public final class SnapshotFile {
             for (int count; (count = in.read(buffer)) > 0; done += count) {
                 steps.reached(done, size);
                 zip.write(buffer, 0, count);
-                digest.update(buffer, 0, count);
+                if (lacksHash) {
+                    digest.update(buffer, 0, count);
+                }
             }
         }
-        if (size % SECTOR_BYTES == 0) {
+        if (lacksHash) {
             zip.write(digest.digest());
         }
     }
