@@ -61,6 +61,22 @@ final class RangeStreamTest {
         }
     }
 
+    @Test
+    void largeValuesAfterSmallOnesComeInSmallParts() throws Exception {
+        try (TestCluster cluster = TestCluster.at(Compatibility.V3_7, dir, 1).startAll()) {
+            EtcdClient client = cluster.client();
+            for (int i = 10; i < 30; i++) {
+                await(client.kv().put(Keys.utf8("k" + i), new byte[i < 20 ? 1 : 1 << 20]));
+            }
+            try (RangeParts parts = client.kv().stream(RangeOptions.prefix(Keys.utf8("k")))) {
+                assertThat(parts.next()).hasSize(10);
+                assertThat(parts.next()).hasSize(8);
+                assertThat(parts.next()).hasSize(2);
+                assertThat(parts.next()).isNull();
+            }
+        }
+    }
+
     private static void drain(RangeParts parts) {
         while (parts.next() != null) {}
     }

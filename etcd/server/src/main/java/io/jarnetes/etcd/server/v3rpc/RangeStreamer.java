@@ -25,6 +25,11 @@ final class RangeStreamer {
     /** The number of keys in the first part. Later ones depend on the size of the previous part. */
     private static final long FIRST_KEYS = 10;
 
+    /**
+     * A part ends with the pair that reaches this size, because large values may follow small ones.
+     */
+    private static final long ENOUGH_BYTES = 8 << 20;
+
     private final EtcdMember member;
     private final KvExecutor kv;
     private final Statuses statuses;
@@ -73,7 +78,7 @@ final class RangeStreamer {
             try {
                 part(answer -> {
                     check.run();
-                    send(answer);
+                    send(shortened(answer));
                 });
                 read = true;
             } finally {
@@ -91,6 +96,17 @@ final class RangeStreamer {
         } else {
             kv.part(next.setLimit(Math.min(keys, limit - sent)).build(), use);
         }
+    }
+
+    private static RangeAnswer shortened(RangeAnswer answer) {
+        List<StoredKeyValue> kvs = answer.kvs();
+        int end = 0;
+        for (long bytes = 0; end < kvs.size() && bytes < ENOUGH_BYTES; end++) {
+            bytes += kvs.get(end).bytes().byteSize();
+        }
+        boolean more = answer.more() || end < kvs.size();
+        return new RangeAnswer(
+                kvs.subList(0, end), answer.keysOnly(), answer.revision(), more, answer.count());
     }
 
     private void send(RangeAnswer answer) {

@@ -310,4 +310,16 @@ class SmallHeapTest {
         assertThat(status(http(post("kv/txn", "{\"success\":[" + "{},".repeat(700_000) + "{}]}"))))
                 .isEqualTo("HTTP/1.1 400");
     }
+
+    @Test
+    void largeWritesDoNotPileUpInTheRaftLog() throws Exception {
+        for (int i = 0; i < 300; i++) {
+            put("a", 1_000_000);
+        }
+        assertThat(
+                        kv().range(TextFormat.parse("key: 'a'", RangeRequest.class))
+                                .getKvs(0)
+                                .getVersion())
+                .isEqualTo(300);
+    }
 }
