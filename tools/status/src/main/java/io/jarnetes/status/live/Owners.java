@@ -24,7 +24,10 @@ record Owners(Observer observer) {
             "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
     private static final String METADATA =
             "application/json;g=meta.k8s.io;v=v1;as=PartialObjectMetadataList,application/json";
-    private static final int PAGE_OBJECTS = 500;
+
+    /** Annotations may have 256 KiB, and the console runs this in the cluster's heap. */
+    private static final int PAGE_OBJECTS =
+            Math.clamp(Runtime.getRuntime().maxMemory() / (8 << 20), 1, 500);
 
     boolean include(ObjectName object) {
         return observer.once("owners", this::names)
