@@ -49,7 +49,7 @@ public final class Launcher {
                 // Windows has no SIGHUP.
             }
         }
-        prepareProcess();
+        prepareProcess(words);
         Map<String, String> env = System.getenv();
         if (Boolean.getBoolean(Installation.PROPERTY)) {
             env = Installation.current().named(env);
@@ -61,8 +61,10 @@ public final class Launcher {
         Runtime.getRuntime().halt(status);
     }
 
-    static void prepareProcess() {
-        HeapKeeper.start();
+    static void prepareProcess(List<String> words) {
+        // A long pause of one member causes an election. The members of `up` pause together.
+        boolean member = CommandLine.of(words).program().equals("etcd");
+        HeapKeeper.start(member ? HeapKeeper.SMALL_HEAP_BYTES : Long.MAX_VALUE);
         disableNameCache();
         configureNetty();
         JavaLogs.install();

@@ -13,7 +13,7 @@ final class Repeater {
     private Repeater() {}
 
     public static void main(String[] args) {
-        Launcher.prepareProcess();
+        Launcher.prepareProcess(List.of());
         int status;
         do {
             CompletableFuture<Void> stop =

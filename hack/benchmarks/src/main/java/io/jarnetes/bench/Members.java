@@ -20,7 +20,7 @@ final class Members {
     private Members() {}
 
     public static void main(String[] args) throws InterruptedException {
-        HeapKeeper.start();
+        HeapKeeper.start(HeapKeeper.SMALL_HEAP_BYTES);
         EtcdRuntime runtime = EtcdRuntime.create(LOOP_THREADS);
         CompletableFuture<Void> stop = new CompletableFuture<>();
         List<Thread> threads = new ArrayList<>();
