@@ -33,7 +33,7 @@ final class NameLookUpTest {
         private LookUps() {}
 
         public static void main(String[] args) throws IOException {
-            Launcher.prepareProcess();
+            Launcher.prepareProcess(List.of());
             for (String hosts : List.of("", "127.0.0.2 etcd-2", "127.0.0.3 etcd-2")) {
                 Files.writeString(Path.of(System.getProperty(HOSTS)), hosts);
                 try {
