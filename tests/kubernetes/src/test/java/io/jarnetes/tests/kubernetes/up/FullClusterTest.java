@@ -156,6 +156,7 @@ class FullClusterTest {
             flags.addAll(List.of("-XX:-UseSerialGC", "-XX:+UseG1GC"));
         } else {
             flags.addAll(List.of("-Xms64m", "-XX:NewSize=40m", "-XX:SurvivorRatio=4"));
+            flags.addAll(List.of("-XX:NewRatio=4", "-XX:MarkSweepDeadRatio=0"));
         }
         // With enough nodes, the Pods start and grow after they have been accepted.
         int nodes = test.equals(new Case(Filler.PODS, Collector.G1)) ? 100 : 2;
