@@ -26,6 +26,8 @@ import java.util.List;
  * one write and one sync.
  */
 public final class RaftDriver {
+    private static final int SMALL_ENTRY_BYTES = 16 << 10;
+
     private static final int MAX_EARLY_CHANGES = 16;
 
     private final RawNode node;
@@ -92,9 +94,18 @@ public final class RaftDriver {
 
     /** Peers don't wait for this member's apply thread, so they could fill its heap. */
     private boolean addsToFullBacklog(Message message) {
-        return (message.type() == MessageType.MSG_APP || message.type() == MessageType.MSG_PROP)
-                && storage.bytes(node.applied(), storage.hardState().commit())
-                        > limits.backlogBytes();
+        boolean proposal = message.type() == MessageType.MSG_PROP;
+        if (!proposal && message.type() != MessageType.MSG_APP) {
+            return false;
+        }
+        long excess =
+                storage.bytes(node.applied(), storage.hardState().commit()) - limits.backlogBytes();
+        // Raft doesn't resend a proposal, so small ones, such as a Lease's update, get more room.
+        return excess > 0 && !(proposal && isSmall(message) && excess <= limits.backlogBytes());
+    }
+
+    private static boolean isSmall(Message message) {
+        return message.entries().stream().allMatch(entry -> entry.sizeBytes() <= SMALL_ENTRY_BYTES);
     }
 
     private static boolean hasConfChange(Message message) {
@@ -342,9 +353,8 @@ public final class RaftDriver {
 
     /**
      * The index after which entries are kept for a follower. One that is getting a snapshot will
-     * need the entries after it. If they were dropped, it would need another snapshot next, and
-     * under load this could go on for ever. Nor should a few large entries cost a live follower a
-     * snapshot.
+     * need the entries after it. Nor should a few large entries cost a live follower a snapshot.
+     * The backlog's limit overrides both, so that a slow follower can't fill the leader's heap.
      */
     private static long neededAfter(Status.Peer peer, long byCount) {
         if (peer.state() == ProgressState.SNAPSHOT) {

@@ -368,6 +368,19 @@ final class RaftDriverTest {
     }
 
     @Test
+    void smallForwardedProposalsMayDoubleTheBacklog() {
+        RaftDriver leader = leader();
+        List<Entry> small = List.of(new Entry(EntryType.NORMAL, 0, 0, data("abc")));
+        for (int i = 0; i < 100; i++) {
+            leader.step(Message.of(MessageType.MSG_PROP).from(2).to(1).entries(small).build());
+            leader.process();
+            leader.step(answer(2, storage.lastIndex()));
+            leader.process();
+        }
+        assertThat(storage.lastIndex()).isEqualTo(11 + 61);
+    }
+
+    @Test
     void aFollowerTakesNoEntriesWhileTooManyWaitToBeApplied() {
         RaftDriver follower = driver(1L, 2L, 3L);
         LongStream.rangeClosed(11, 60).forEach(index -> receive(follower, append(index)));
