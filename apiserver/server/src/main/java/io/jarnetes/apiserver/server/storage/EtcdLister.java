@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.storage;
 import io.jarnetes.apiserver.server.storage.etcd.EtcdFeed;
 import io.jarnetes.apiserver.server.storage.etcd.EtcdKv;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,6 +16,11 @@ import org.jspecify.annotations.Nullable;
  * all other objects, and few clients read them. The feed only keeps their number up to date.
  */
 final class EtcdLister extends Lister implements EtcdFeed.Sink, CacheLoader.Loadable {
+
+    private static final int MOST_SUSPECTS = 20;
+
+    /** Keys whose values a list or watch couldn't read. */
+    private final Set<String> suspects = ConcurrentHashMap.newKeySet();
 
     private final EtcdKv kv;
     private final EtcdFeed feed;
@@ -34,8 +40,37 @@ final class EtcdLister extends Lister implements EtcdFeed.Sink, CacheLoader.Load
         this.kv = kv;
         this.feed = feed;
         this.prefix = prefix;
-        this.decode = each -> decoder.decode(each.key(), each.value(), each.modRevision());
+        this.decode = each -> decode(decoder, each);
         feed.attach(prefix, this);
+    }
+
+    private StoredObject decode(ObjectDecoder decoder, EtcdKv.Kv stored) {
+        try {
+            return decoder.decode(stored.key(), stored.value(), stored.modRevision());
+        } catch (UnreadableValueException e) {
+            if (suspects.size() < MOST_SUSPECTS) {
+                suspects.add(stored.key());
+            }
+            throw e;
+        }
+    }
+
+    /** Reads the values again that have failed, because they may have been repaired since. */
+    @Override
+    public List<StorageException> unreadable(int most) {
+        List<StorageException> errors = new ArrayList<>();
+        for (String key : suspects.stream().sorted().limit(most).toList()) {
+            try {
+                EtcdKv.Kv stored = kv.get(key).kv();
+                if (stored != null) {
+                    var _ = decode.apply(stored);
+                }
+                suspects.remove(key);
+            } catch (UnreadableValueException e) {
+                errors.add(e);
+            }
+        }
+        return errors;
     }
 
     @Override

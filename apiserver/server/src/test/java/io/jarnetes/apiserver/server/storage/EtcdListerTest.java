@@ -7,6 +7,7 @@ import io.jarnetes.apiserver.server.storage.encryption.Encryption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -86,6 +87,18 @@ class EtcdListerTest {
                 .hasSameSizeAs(keys)
                 .map(StoredObject::key)
                 .isEqualTo(keys);
+    }
+
+    @Test
+    void aValueThatAListCouldNotReadIsReportedUntilItIsRepaired() {
+        String key = create(1, 1).getFirst();
+        byte[] good = Objects.requireNonNull(kv.get(key).kv()).value();
+        kv.put(key, new byte[1], 0);
+        assertThatThrownBy(() -> List.copyOf(list(all, 0, "").items())).hasMessageContaining(key);
+        assertThat(events.lister().unreadable(5)).singleElement().asString().contains(key);
+
+        kv.put(key, good, 0);
+        assertThat(events.lister().unreadable(5)).isEmpty();
     }
 
     @Test
