@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -166,8 +167,8 @@ final class NodeAgent implements AutoCloseable {
             new Heartbeat(client, node.name(), uid, position, clock, nodeStatus::heard, tasks, log)
                     .start(timer, supervisor);
             // After a restart, the Pods of the first nodes would keep the last ones from renewing
-            // their Leases in time.
-            commons.allStarted().await();
+            // their Leases in time. Nodes that can't register mustn't hold up the others for long.
+            var _ = commons.allStarted().await(1, TimeUnit.MINUTES);
             pods.handle(new PodHandler());
             pods.start();
             loop.start();
@@ -207,7 +208,12 @@ final class NodeAgent implements AutoCloseable {
             }
             return client.create(Resource.NODES, "", object);
         } catch (ApiException e) {
-            if (!e.alreadyExists()) {
+            // A full server refuses before it looks, and Pods need their node to be deleted.
+            boolean exists =
+                    e.alreadyExists()
+                            || (e.forbiddenForNow()
+                                    && client.find(Resource.NODES, "", node.name()).isPresent());
+            if (!exists) {
                 throw e;
             }
             return checkTaint(nodeStatus.report());
