@@ -142,6 +142,10 @@ public final class NamespaceController {
                         .forEach(page -> contents.left(resource, page.items()));
             }
         } catch (ApiException e) {
+            if (e.gone()) {
+                // The list has expired. Going on could delete what the remaining Pods need.
+                throw e;
+            }
             // The resource has gone meanwhile, or doesn't support deleting collections.
             if (!e.notFound() && e.code() != 405) {
                 contents.failed(e);
