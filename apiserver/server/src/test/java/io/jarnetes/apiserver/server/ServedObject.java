@@ -83,8 +83,13 @@ record ServedObject(GroupVersionKind kind, String collection, String name) {
                     object,
                     ExtremeValues.json(Objects.requireNonNull(events.readLine())).path("object"));
         }
-        ObjectNode partial = object.deepCopy().retain("metadata");
-        assertSame("metadata", partial, JsonText.read(read(client, list, METADATA)).at("/items/0"));
+        // As upstream's, a list of metadata lacks the annotations that a conversion to v1 adds.
+        if (!kind.apiVersion().equals("autoscaling/v1")) {
+            assertSame(
+                    "metadata",
+                    object.deepCopy().retain("metadata"),
+                    JsonText.read(read(client, list, METADATA)).at("/items/0"));
+        }
         if (CODEC.hasProtobuf(kind)) {
             assertSame(
                     "protobuf list", object, decode(read(client, list, PROTOBUF)).at("/items/0"));
