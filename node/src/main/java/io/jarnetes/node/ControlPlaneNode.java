@@ -25,9 +25,6 @@ public final class ControlPlaneNode implements Program {
 
     private static final String ROLE = "node-role.kubernetes.io/control-plane";
 
-    /** A node index whose addresses don't collide with those of {@link NodeProgram}'s nodes. */
-    private static final int INDEX = 250;
-
     /** Owns the static Pods, which run whether or not the node does. */
     public interface Source {
 
@@ -65,7 +62,12 @@ public final class ControlPlaneNode implements Program {
     @Override
     public int run(Invocation invocation) throws IOException {
         Log log = new KlogLog(invocation.err(), false, 0, "node.go:1");
-        SimulatedNode node = new SimulatedNode(NAME, INDEX, KubeConfig.load(kubeconfig, log), this);
+        SimulatedNode node =
+                new SimulatedNode(
+                        NAME,
+                        NodeAddresses.CONTROL_PLANE_INDEX,
+                        KubeConfig.load(kubeconfig, log),
+                        this);
         var config =
                 new SimulatedNodesConfig(
                         List.of(node), SimulatedNodesConfig.KUBELET_VERSION, null, checkPods);

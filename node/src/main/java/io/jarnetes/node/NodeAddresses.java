@@ -4,13 +4,21 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The addresses of a node and of its pods: pods get theirs from 10.200.x.0/24, where x counts the
- * nodes (10.201 and so on from the 256th), as in "Kubernetes the hard way". Not thread-safe.
+ * nodes (10.201 and so on from node-250), as in "Kubernetes the hard way". Not thread-safe.
  */
 final class NodeAddresses {
 
+    static final int CONTROL_PLANE_INDEX = 250;
+
+    /** The last ranges of 10.200.0.0/16 are left to the control plane and to real workers. */
+    private static final int RESERVED_INDEXES = 256 - CONTROL_PLANE_INDEX;
+
+    private static final Pattern ENDING = Pattern.compile("\\d{1,4}$");
     private static final int FIRST_POD = 2;
     private static final int LAST_POD = 254;
 
@@ -21,6 +29,19 @@ final class NodeAddresses {
 
     NodeAddresses(int index) {
         this.index = index;
+    }
+
+    /**
+     * The number at the end of the name determines the node's addresses, so that they stay the
+     * same. The podCIDR of an existing Node doesn't: it can't be changed, and other Nodes may have
+     * the same.
+     *
+     * @param ordinal for a name without a number
+     */
+    static int index(String name, int ordinal) {
+        Matcher found = ENDING.matcher(name);
+        int number = found.find() ? Integer.parseInt(found.group()) : ordinal;
+        return number < CONTROL_PLANE_INDEX ? number : number + RESERVED_INDEXES;
     }
 
     /** The node's own address. */

@@ -168,7 +168,9 @@ final class NodeAgent implements AutoCloseable {
                     .start(timer, supervisor);
             // After a restart, the Pods of the first nodes would keep the last ones from renewing
             // their Leases in time. Nodes that can't register mustn't hold up the others for long.
-            var _ = commons.allStarted().await(1, TimeUnit.MINUTES);
+            var _ =
+                    commons.allStarted()
+                            .await(commons.startLimit().toMillis(), TimeUnit.MILLISECONDS);
             pods.handle(new PodHandler());
             pods.start();
             loop.start();
@@ -208,7 +210,8 @@ final class NodeAgent implements AutoCloseable {
             }
             return client.create(Resource.NODES, "", object);
         } catch (ApiException e) {
-            // A full server refuses before it looks, and Pods need their node to be deleted.
+            // A full server answers 403 even if the Node exists. The node must run all the same,
+            // because it finishes the deletions of Pods that make room.
             boolean exists =
                     e.alreadyExists()
                             || (e.forbiddenForNow()
@@ -235,6 +238,7 @@ final class NodeAgent implements AutoCloseable {
     }
 
     private void reconcile(String key) {
+        // No address is assigned before the handler has seen those of all listed Pods.
         pods.awaitSynced();
         if (mirrors != null && key.equals(MIRRORS)) {
             loop.addAfter(MIRRORS, mirrors.sync(clock.instant(), log));

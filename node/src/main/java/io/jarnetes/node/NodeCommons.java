@@ -2,6 +2,7 @@ package io.jarnetes.node;
 
 import io.jarnetes.kubeclient.http.ClientLoop;
 import io.jarnetes.kubeclient.informers.PartTable;
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 
@@ -11,13 +12,15 @@ import java.util.concurrent.Semaphore;
  * @param podTurns limits the requests for running Pods
  * @param eventTurns limits the writes of Events
  * @param allStarted opens when no node waits for its start any more
+ * @param startLimit how long a registered node waits for {@code allStarted}
  */
 record NodeCommons(
         ClientLoop network,
         PartTable parts,
         Semaphore podTurns,
         Semaphore eventTurns,
-        CountDownLatch allStarted) {
+        CountDownLatch allStarted,
+        Duration startLimit) {
 
     /**
      * A thousand nodes could have five thousand requests in the server at once, and every Lease
@@ -30,13 +33,14 @@ record NodeCommons(
 
     private static final int MAX_POD_WORKERS = 4;
 
-    NodeCommons() {
+    NodeCommons(Duration startLimit) {
         this(
                 new ClientLoop(),
                 new PartTable(),
                 new Semaphore(POD_TURNS, true),
                 new Semaphore(EVENT_TURNS, true),
-                new CountDownLatch(1));
+                new CountDownLatch(1),
+                startLimit);
     }
 
     /**

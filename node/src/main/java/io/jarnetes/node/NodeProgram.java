@@ -32,8 +32,6 @@ import java.util.regex.Pattern;
 public final class NodeProgram implements Program {
 
     private static final Pattern NODE = Pattern.compile("system:node:([a-z0-9.-]+)");
-    private static final Pattern ENDING = Pattern.compile("(\\d{1,3})$");
-    private static final int ADDRESSES = 250;
 
     private final Flags flags = new Flags(FlagSyntax.RELAXED_PFLAG);
     private final Flag<List<String>> kubeconfigs =
@@ -111,7 +109,7 @@ public final class NodeProgram implements Program {
             String name = nodeName(kubeconfig, file);
             nodes.add(
                     new SimulatedNodesConfig.SimulatedNode(
-                            name, index(name, nodes.size()), kubeconfig));
+                            name, NodeAddresses.index(name, nodes.size()), kubeconfig));
         }
         SimulatedNodesConfig config =
                 new SimulatedNodesConfig(
@@ -158,15 +156,5 @@ public final class NodeProgram implements Program {
         }
         throw new IOException(
                 file + " must have a client certificate with the common name system:node:<name>");
-    }
-
-    /**
-     * The number at the end of the name determines the node's addresses, so that they stay the
-     * same.
-     */
-    private static int index(String name, int ordinal) {
-        Matcher found = ENDING.matcher(name);
-        int number = found.find() ? Integer.parseInt(found.group(1)) : ordinal;
-        return number % ADDRESSES;
     }
 }

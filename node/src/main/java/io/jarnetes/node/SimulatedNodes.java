@@ -9,6 +9,7 @@ import io.jarnetes.kubeclient.component.RunningComponent;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -39,7 +40,7 @@ public final class SimulatedNodes extends RunningComponent {
     private final ScheduledExecutorService heartbeats =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().name("node-heartbeats").daemon().factory());
-    private final NodeCommons commons = new NodeCommons();
+    private final NodeCommons commons = new NodeCommons(Duration.ofMinutes(1));
     private final LogServer logs;
     private @Nullable VolumeProvisioner provisioner;
 

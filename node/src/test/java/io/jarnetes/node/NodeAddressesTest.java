@@ -2,6 +2,8 @@ package io.jarnetes.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class NodeAddressesTest {
@@ -29,5 +31,18 @@ class NodeAddressesTest {
     void eachNodeHasItsOwnRange() {
         assertThat(new NodeAddresses(256).podCidr()).isEqualTo("10.201.0.0/24");
         assertThat(new NodeAddresses(1).node()).isNotEqualTo(new NodeAddresses(2).node());
+    }
+
+    @Test
+    void thousandsOfNodesAndTheControlPlaneShareNoAddress() {
+        List<NodeAddresses> all = new ArrayList<>();
+        for (int i = 0; i < 2000; i++) {
+            all.add(new NodeAddresses(NodeAddresses.index("node-" + i, 0)));
+        }
+        all.add(new NodeAddresses(NodeAddresses.CONTROL_PLANE_INDEX));
+        assertThat(all.stream().map(NodeAddresses::node).distinct()).hasSameSizeAs(all);
+        assertThat(all.stream().map(NodeAddresses::podCidr).distinct())
+                .hasSameSizeAs(all)
+                .containsSequence("10.200.249.0/24", "10.201.0.0/24");
     }
 }

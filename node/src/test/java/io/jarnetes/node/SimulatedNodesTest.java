@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -434,5 +435,69 @@ class SimulatedNodesTest {
         cluster.settle();
         // Up to 18 may still be registering.
         assertThat(fewest.get()).isBetween(42, 60);
+    }
+
+    @Test
+    void aNodeThatWasRegisteredWithAnotherRangeKeepsItsPods() {
+        pod("old", "node-250", "");
+        SimulatedNodes first = start("node-250");
+        cluster.settle();
+        JsonNode containers = pod("old").at("status", "containerStatuses");
+        first.close();
+
+        pod("new", "node-250", "");
+        var node =
+                new SimulatedNodesConfig.SimulatedNode(
+                        "node-250", NodeAddresses.index("node-250", 0), server.config());
+        start(new SimulatedNodesConfig(List.of(node), "v1", null, true));
+        cluster.until("both pods to run", () -> runs("old") && runs("new"));
+        assertThat(store.get(Resource.NODES, "", "node-250").text("spec", "podCIDR"))
+                .isEqualTo("10.200.0.0/24");
+        assertThat(pod("old").at("status", "containerStatuses")).isEqualTo(containers);
+        assertThat(pod("old").text("status", "podIP")).isEqualTo("10.200.0.2");
+        assertThat(pod("new").text("status", "podIP")).isEqualTo("10.201.0.2");
+    }
+
+    @Test
+    void onlyAnExistingNodeRunsItsPodsOnAFullServer() {
+        ApiException full =
+                ApiException.of(403, Json.of("details", Json.of("retryAfterSeconds", 10)));
+        server.refuse(ask -> ask.toString().startsWith("POST nodes") ? full : null);
+        store.put(Resource.NODES, KubeObject.of(TestObjects.yaml("{metadata: {name: old}}")));
+        pod("p", "old", "");
+        pod("q", "new", "");
+        start("old", "new");
+        cluster.until("the pod to run", () -> runs("p"));
+        assertThat(runs("q")).isFalse();
+    }
+
+    @Test
+    void aNodeRunsItsPodsEvenIfOthersNeverStart() throws IOException {
+        pod("p", "a", "");
+        var node = new SimulatedNodesConfig.SimulatedNode("a", 0, server.config());
+        var config = new SimulatedNodesConfig(List.of(node), "v1", null, true);
+        var timer = Executors.newSingleThreadScheduledExecutor();
+        try (var logs =
+                        new LogServer(
+                                config.logs(),
+                                server.config(),
+                                cluster.time().clock(),
+                                Log.none());
+                var agent =
+                        new NodeAgent(
+                                node,
+                                0,
+                                config,
+                                logs,
+                                new NodeCommons(Duration.ZERO),
+                                timer,
+                                cluster.time(),
+                                Log.none(),
+                                cluster.supervisor())) {
+            agent.start();
+            cluster.until("the pod to run", () -> runs("p"));
+        } finally {
+            timer.shutdownNow();
+        }
     }
 }

@@ -264,7 +264,7 @@ public final class Informer implements Activity, AutoCloseable {
         }
     }
 
-    /** Waits for the first list. */
+    /** Waits until the handlers have seen all objects of the first list. */
     public void awaitSynced() {
         try {
             synced.await();
