@@ -68,9 +68,11 @@ public final class ApiClient implements AutoCloseable {
      */
     static final int MAX_IN_FLIGHT = 16;
 
+    /** The Accept header for a watch whose objects need only their metadata. */
+    public static final String METADATA = accept("PartialObjectMetadata");
+
     /** The Accept header for a list whose objects need only their metadata. */
-    public static final String METADATA_LIST =
-            "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json";
+    public static final String METADATA_LIST = accept("PartialObjectMetadataList");
 
     private static final String JSON_TYPE = "application/json";
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(60);
@@ -393,6 +395,11 @@ public final class ApiClient implements AutoCloseable {
         } catch (IOException e) {
             throw ApiException.unreachable("GET " + path, e);
         }
+    }
+
+    private static String accept(String kind) {
+        // An aggregated server may support only whole objects, so plain JSON is the fallback.
+        return "application/json;as=" + kind + ";g=meta.k8s.io;v=v1,application/json";
     }
 
     private ObjectNode send(

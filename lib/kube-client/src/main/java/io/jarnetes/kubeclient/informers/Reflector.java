@@ -43,7 +43,7 @@ final class Reflector implements Runnable, AutoCloseable {
     /** How much of each object the server sends. */
     enum Content {
         OBJECTS("application/json", "application/json"),
-        METADATA(as("PartialObjectMetadataList"), as("PartialObjectMetadata"));
+        METADATA(ApiClient.METADATA_LIST, ApiClient.METADATA);
 
         private final String ofList;
         private final String ofWatch;
@@ -51,11 +51,6 @@ final class Reflector implements Runnable, AutoCloseable {
         Content(String ofList, String ofWatch) {
             this.ofList = ofList;
             this.ofWatch = ofWatch;
-        }
-
-        private static String as(String kind) {
-            // An aggregated server may support only whole objects, so plain JSON is the fallback.
-            return "application/json;as=" + kind + ";g=meta.k8s.io;v=v1,application/json";
         }
     }
 

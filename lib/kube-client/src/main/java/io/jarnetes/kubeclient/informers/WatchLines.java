@@ -1,7 +1,6 @@
 package io.jarnetes.kubeclient.informers;
 
 import io.jarnetes.kubemodel.Json;
-import io.jarnetes.kubemodel.JsonCut;
 import io.jarnetes.kubemodel.Trees;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -21,10 +20,6 @@ final class WatchLines implements AutoCloseable {
 
     /** Far more than the largest object that etcd takes, with every byte escaped. */
     static final int MAX_LINE_BYTES = 32 << 20;
-
-    /** Informers don't keep these, and cutting them is faster than a parser's skipping. */
-    private static final JsonCut MANAGED_FIELDS =
-            new JsonCut("object", "metadata", "managedFields");
 
     private final InputStream in;
     private final Consumer<String> onUnreadable;
@@ -85,7 +80,7 @@ final class WatchLines implements AutoCloseable {
             onUnreadable.accept("it is longer than " + MAX_LINE_BYTES + " bytes");
             return null;
         }
-        ObjectNode event = event(MANAGED_FIELDS.apply(line.toByteArray()));
+        ObjectNode event = event(line.toByteArray());
         if (event == null) {
             onUnreadable.accept("it is not a JSON object, or is nested too deeply");
         }
