@@ -1,6 +1,7 @@
 package io.jarnetes.scheduler;
 
 import io.jarnetes.kubeclient.EventRecorder;
+import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.scheduler.framework.Profile;
@@ -11,7 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Records events about pods, each in the name of the profile that has acted. */
-final class PodEvents implements AutoCloseable {
+final class PodEvents implements Informer.Handler, AutoCloseable {
 
     private static final int LONGEST_NOTE = 1024;
     private static final String CUT = " ...";
@@ -69,6 +70,18 @@ final class PodEvents implements AutoCloseable {
             String note) {
         Objects.requireNonNull(recorders.get(scheduled.schedulerName()))
                 .record(EventRecorder.reference(about, ""), type, reason, action, note);
+    }
+
+    @Override
+    public void added(KubeObject pod) {}
+
+    @Override
+    public void updated(KubeObject before, KubeObject after) {}
+
+    @Override
+    public void deleted(KubeObject pod) {
+        // Any profile may have preempted it.
+        recorders.values().forEach(recorder -> recorder.forget(pod));
     }
 
     @Override

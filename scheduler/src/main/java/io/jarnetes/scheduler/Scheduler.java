@@ -176,6 +176,7 @@ public final class Scheduler extends RunningComponent {
                             clock,
                             log,
                             supervisor);
+            informers.of(Resource.PODS).handle(events);
             informers.awaitSynced();
             loop.run();
         } catch (StoppedException e) {

@@ -40,7 +40,7 @@ final class SchedulingLoop implements Runnable {
     private static final String NO_CLAIMS = "no new claims to deallocate, ";
 
     /** Choosing nodes is faster than binding, and each unfinished binding holds a thread. */
-    private static final int MAX_BINDINGS = 500;
+    static final int MAX_BINDINGS = 500;
 
     private final Semaphore bindingTurns = new Semaphore(MAX_BINDINGS);
     private final ApiClient client;

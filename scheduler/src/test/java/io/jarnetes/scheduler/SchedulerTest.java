@@ -8,10 +8,14 @@ import io.jarnetes.kubeclient.TestObjects;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Quantity;
+import io.jarnetes.tests.support.Eventually;
+import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -244,5 +248,53 @@ class SchedulerTest {
     private static long millis(KubeObject pod) {
         return Quantity.at(pod.at("spec", "containers").path(0), "resources", "requests", "cpu")
                 .milliValue();
+    }
+
+    @Test
+    void theEventsOfADeletedPodAreForgotten() {
+        world.pod("p", "1", "");
+        world.settle();
+        KubeObject pod = world.pod("p");
+        world.store().delete(Resource.PODS, "ns", "p", Json.of("gracePeriodSeconds", 0));
+        world.advance(Duration.ofSeconds(1));
+        world.store().put(Resource.PODS, pod);
+        world.settle();
+        assertThat(world.pod("p").uid()).isEqualTo(pod.uid());
+        assertThat(world.events()).hasSize(2);
+    }
+
+    @Test
+    @Tag("slow")
+    void podsStayInTheQueueWhileTooManyBindingsAreUnfinished() {
+        world.put(
+                Resource.NODES,
+                "{metadata: {name: a}, status: {allocatable: {cpu: 1k, pods: 1k}}}");
+        world.settle();
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        world.server()
+                .refuse(_ -> {
+                    released.join();
+                    return null;
+                });
+        // One more has its node already, and waits for a turn.
+        int taken = SchedulingLoop.MAX_BINDINGS + 1;
+        try {
+            for (int i = 0; i < taken; i++) {
+                world.pod("p" + i, "1", "");
+            }
+            Eventually.until("a node for each pod", () -> searches() == taken);
+            world.pod("last", "1", "");
+            Eventually.until(
+                    "a waiting pod",
+                    () -> world.metrics().sum("scheduler_pending_pods", "queue=active") == 1);
+            assertThat(searches()).isEqualTo(taken);
+        } finally {
+            released.complete(null);
+        }
+        world.until("bound", () -> world.where("last").equals("a"));
+    }
+
+    private double searches() {
+        return world.metrics().sum("scheduler_scheduling_algorithm_duration_seconds_count");
     }
 }

@@ -4,10 +4,12 @@ import io.jarnetes.kubemodel.parts.ObjectReference;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -33,6 +35,9 @@ final class EventCorrelator {
     private static final int BURST = 25;
     private static final double TOKENS_PER_SECOND = 1.0 / 300;
     private static final String COMBINED = "(combined from similar events): ";
+
+    /** The most entries of a map that are looked at for each deleted object. */
+    private static final int ENTRIES_PER_DELETION = 32;
 
     /** Fingerprints of an object, and of what is said about it. */
     record Key(long object, long detail) {
@@ -74,6 +79,9 @@ final class EventCorrelator {
     private final Map<Key, Written> written = remembering();
     private final Map<Key, Similar> similar = remembering();
     private final Map<Key, Bucket> buckets = remembering();
+
+    /** Fingerprints of deleted objects whose entries are still there. */
+    private final Set<Long> deleted = new HashSet<>();
 
     /**
      * @param clock measures durations
@@ -123,12 +131,19 @@ final class EventCorrelator {
         written.put(decision.key(), new Written(1, number, clock.millis()));
     }
 
-    /** Drops all entries of an object and its parts. This looks at every entry. */
+    /**
+     * Drops all entries of an object and its parts. That looks at every entry, so among many
+     * entries it waits for more deletions.
+     */
     synchronized void forget(ObjectNode regarding) {
-        long object = Key.of(regarding).object();
-        for (Map<Key, ?> entries : List.of(written, similar, buckets)) {
-            entries.keySet().removeIf(key -> key.object() == object);
+        deleted.add(Key.of(regarding).object());
+        if (deleted.size() * ENTRIES_PER_DELETION < Math.max(written.size(), buckets.size())) {
+            return;
         }
+        for (Map<Key, ?> entries : List.of(written, similar, buckets)) {
+            entries.keySet().removeIf(key -> deleted.contains(key.object()));
+        }
+        deleted.clear();
     }
 
     /** Drops the least recently used entries, as far as they no longer change any decision. */

@@ -24,14 +24,13 @@ import java.util.concurrent.locks.LockSupport;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Writes Events about objects in the background, without a guarantee: when a queue of {@value
- * #QUEUE_LENGTH} is full, or the server refuses, an event is lost. For an event that occurs again,
- * only the count of the existing one increases ({@link EventCorrelator}).
+ * Writes Events about objects in the background, without a guarantee: when a queue is full ({@link
+ * EventLimits}), or the server refuses, an event is lost. For an event that occurs again, only the
+ * count of the existing one increases ({@link EventCorrelator}).
  *
  * <p>Most writes of a new Pod are Events, and nothing depends on them. So they wait while the
  * program has a backlog of other writes ({@link WriteLoad}), and keep the time at which they
- * occurred. The wait ends for a warning, after half a minute, and when {@value #MAX_WAITING} wait
- * for one writer.
+ * occurred. The wait ends for a warning, after half a minute, and when many wait for one writer.
  */
 public final class EventRecorder implements AutoCloseable {
 
@@ -43,14 +42,6 @@ public final class EventRecorder implements AutoCloseable {
         EVENTS_V1
     }
 
-    /**
-     * For all writers together. A single writer falls behind while a cluster is filled, and a
-     * thousand ReplicaSets have 25,000 occurrences.
-     */
-    private static final int QUEUE_LENGTH = 32_000;
-
-    private static final int MAX_WAITING = 1000;
-
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
 
     /** How long after a backlog {@link #close} waits for Events. All recorders share this time. */
@@ -60,15 +51,6 @@ public final class EventRecorder implements AutoCloseable {
 
     /** How often an idle recorder gives back what has expired. */
     private static final Duration TIDY_PERIOD = Duration.ofMinutes(5);
-
-    /** As in client-go. */
-    private static final int REMEMBERED_CORE = 4096;
-
-    /**
-     * client-go has no limit here. A pending Pod that was forgotten gets a new Event with each
-     * attempt to schedule it.
-     */
-    private static final int REMEMBERED_V1 = 1 << 17;
 
     private sealed interface Item {
         default boolean urgent() {
@@ -97,6 +79,7 @@ public final class EventRecorder implements AutoCloseable {
 
     private final ApiClient client;
     private final Style style;
+    private final EventLimits limits;
     private final String component;
     private final String host;
     private final Clock clock;
@@ -126,22 +109,17 @@ public final class EventRecorder implements AutoCloseable {
             Supervisor supervisor) {
         this.client = client.forEvents();
         this.style = style;
+        this.limits = EventLimits.of(style, Runtime.getRuntime().maxMemory());
         this.component = component;
         this.host = host;
         this.clock = clock;
         this.log = log;
         this.supervisor = supervisor;
         this.unwritten = Tasks.of("events of " + component, supervisor);
-        this.correlator =
-                new EventCorrelator(
-                        new MonotonicClock(),
-                        style == Style.CORE ? REMEMBERED_CORE : REMEMBERED_V1);
-        // As in client-go, only the newer API is written concurrently. A single writer would fall
-        // behind the scheduler's bindings, and lose most events of a large workload.
-        int count = style == Style.CORE ? 1 : ApiClient.MAX_IN_FLIGHT;
+        this.correlator = new EventCorrelator(new MonotonicClock(), limits.remembered());
         Thread.Builder threads = Thread.ofVirtual().name("events-" + component);
-        for (int i = 0; i < count; i++) {
-            BlockingQueue<Item> queue = new LinkedBlockingQueue<>(QUEUE_LENGTH / count);
+        for (int i = 0; i < limits.writers(); i++) {
+            BlockingQueue<Item> queue = new LinkedBlockingQueue<>(limits.queueLength());
             writers.add(new Writer(queue, threads.start(supervisor.vital(() -> write(queue)))));
         }
     }
@@ -250,7 +228,7 @@ public final class EventRecorder implements AutoCloseable {
         return client.writes().isBusy()
                 && !closing
                 && Duration.between(next.time(), clock.instant()).abs().compareTo(LONGEST_WAIT) < 0
-                && behind.size() < MAX_WAITING
+                && behind.size() < limits.waiting()
                 && urgent.get() == 0;
     }
 

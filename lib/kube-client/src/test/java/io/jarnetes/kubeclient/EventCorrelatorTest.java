@@ -82,4 +82,17 @@ class EventCorrelatorTest {
         assertThat(correlator.observe(container, "Normal", "Reason", "m").count()).isEqualTo(1);
         assertThat(observe("b", "m").count()).isEqualTo(2);
     }
+
+    @Test
+    void amongManyEntriesDeletedObjectsAreForgottenTogether() {
+        for (int i = 0; i < 50; i++) {
+            observe("pod-" + i, "m");
+        }
+        correlator.forget(about("pod-0"));
+        assertThat(observe("pod-0", "m").count()).isEqualTo(2);
+        correlator.forget(about("pod-1"));
+        assertThat(observe("pod-0", "m").count()).isEqualTo(1);
+        assertThat(observe("pod-1", "m").count()).isEqualTo(1);
+        assertThat(observe("pod-2", "m").count()).isEqualTo(2);
+    }
 }

@@ -57,4 +57,19 @@ class EventRecorderTest {
                 Log.none(),
                 cluster.supervisor());
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CORE, 64, 2000, 1000, 4096",
+        "CORE, 256, 4096, 1000, 4096",
+        "CORE, 3072, 32000, 1000, 4096",
+        "EVENTS_V1, 256, 256, 128, 10922",
+        "EVENTS_V1, 3072, 2000, 1000, 131072"
+    })
+    void limitsGrowWithTheHeap(
+            EventRecorder.Style style, long mebibytes, int queued, int waiting, int remembered) {
+        assertThat(EventLimits.of(style, mebibytes << 20))
+                .extracting(EventLimits::queueLength, EventLimits::waiting, EventLimits::remembered)
+                .containsExactly(queued, waiting, remembered);
+    }
 }

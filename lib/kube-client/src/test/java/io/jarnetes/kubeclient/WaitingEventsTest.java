@@ -134,7 +134,7 @@ class WaitingEventsTest {
     }
 
     @Test
-    void theEventsOfADeletedObjectAreStillWritten() {
+    void aDeletedObjectIsForgottenAfterItsEventsAreWritten() {
         KubeObject pod = KubeObject.of(Json.of("metadata", Json.of("name", "web")));
         events.normal(pod, "Killing", "");
         events.normal(pod, "Killing", "");
@@ -142,5 +142,14 @@ class WaitingEventsTest {
         cluster.supervisor().activities().forEach(Activity::retryNow);
         cluster.settle();
         assertThat(stored()).extracting(event -> event.number(0, "count")).containsExactly(2);
+
+        // A new Event needs a new time for its name.
+        clock.advance(Duration.ofSeconds(1));
+        events.normal(pod, "Killing", "");
+        cluster.supervisor().activities().forEach(Activity::retryNow);
+        cluster.settle();
+        assertThat(stored())
+                .extracting(event -> event.number(0, "count"))
+                .containsExactlyInAnyOrder(2, 1);
     }
 }
