@@ -31,7 +31,7 @@ record Bounds(int replicas, int surge, int unavailable) {
 
     /** The most pods that may exist at the same time. */
     int most() {
-        return replicas + surge;
+        return Math.clamp((long) replicas + surge, 0, Integer.MAX_VALUE);
     }
 
     /** The fewest pods that must be available. */

@@ -42,12 +42,12 @@ final class ReplicaSets {
     private ReplicaSets() {}
 
     static int sizes(List<ReplicaSet> sets) {
-        return sets.stream().mapToInt(ReplicaSet::replicas).sum();
+        return sum(sets, ReplicaSet::replicas);
     }
 
-    /** The sum of one status field over all sets. */
+    /** The sum of one field over all sets, up to the largest number that a field can hold. */
     static int sum(List<ReplicaSet> sets, ToIntFunction<ReplicaSet> field) {
-        return sets.stream().mapToInt(field).sum();
+        return Math.clamp(sets.stream().mapToLong(field::applyAsInt).sum(), 0, Integer.MAX_VALUE);
     }
 
     static List<ReplicaSet> active(List<ReplicaSet> sets) {

@@ -313,21 +313,19 @@ final class Rollout {
         if (add == 0 || add == added) {
             return 0;
         }
-        int wanted;
+        long wanted;
         if (bounds.replicas() == 0) {
             wanted = -size;
         } else {
             long before = ReplicaSets.revision(set.annotation(ReplicaSets.MAXIMUM));
-            if (before == 0) {
+            if (before <= 0) {
                 before = deployment.currentReplicas();
             }
-            wanted =
-                    before == 0
-                            ? 0
-                            : (int) Math.round((double) size * bounds.most() / before) - size;
+            wanted = before == 0 ? 0 : Math.round((double) size * bounds.most() / before) - size;
         }
         int room = add - added;
-        return add > 0 ? Math.min(wanted, room) : Math.max(wanted, room);
+        long share = add > 0 ? Math.min(wanted, room) : Math.max(wanted, room);
+        return Math.clamp(share, -size, Integer.MAX_VALUE - size);
     }
 
     /**

@@ -12,6 +12,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Deployments with simulated ReplicaSets that reach their size at once. */
@@ -265,5 +267,27 @@ class RolloutTest {
                                                         + " {'rollingUpdate': {'maxSurge': 0,"
                                                         + " 'maxUnavailable': '10%'}}}}"))))
                 .isEqualTo(new Bounds(3, 0, 1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2000000000, 25%", "2147483647, 25%", "2000000000, 200%"})
+    void aMistypedSizeCanBeCorrectedDuringARollout(int replicas, String surge) {
+        deployment =
+                with(
+                        deployment,
+                        "{'spec': {'replicas': %d, 'strategy': {'rollingUpdate': {'maxSurge': '%s'}}}}"
+                                .formatted(replicas, surge));
+        step();
+        assertThat(log).containsExactly("create " + replicas);
+        assertThat(sets.getFirst().annotation(ReplicaSets.MAXIMUM)).isEqualTo("2147483647");
+        image("v2");
+        step();
+        step();
+        assertThat(ReplicaSets.active(ReplicaSet.all(sets))).hasSize(2);
+
+        deployment = with(deployment, "{'spec': {'replicas': 2}}");
+        rollToTheEnd();
+        assertThat(log).noneMatch(line -> line.contains("-"));
+        assertThat(ReplicaSet.all(sets)).extracting(ReplicaSet::replicas).containsExactly(0, 2);
     }
 }

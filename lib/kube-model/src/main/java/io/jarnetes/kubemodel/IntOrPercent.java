@@ -11,7 +11,7 @@ public final class IntOrPercent {
     public static int roundedUp(JsonNode value, int total, int otherwise) {
         String text = Trees.text(value);
         return text.endsWith("%")
-                ? (int) Math.ceilDiv(percent(text) * total, 100L)
+                ? saturated(Math.ceilDiv(percent(text) * total, 100L))
                 : value.asInt(otherwise);
     }
 
@@ -19,7 +19,7 @@ public final class IntOrPercent {
     public static int roundedDown(JsonNode value, int total, int otherwise) {
         String text = Trees.text(value);
         return text.endsWith("%")
-                ? (int) Math.floorDiv(percent(text) * total, 100L)
+                ? saturated(Math.floorDiv(percent(text) * total, 100L))
                 : value.asInt(otherwise);
     }
 
@@ -30,5 +30,9 @@ public final class IntOrPercent {
 
     private static long percent(String text) {
         return Long.parseLong(text.substring(0, text.length() - 1));
+    }
+
+    private static int saturated(long number) {
+        return Math.clamp(number, Integer.MIN_VALUE, Integer.MAX_VALUE);
     }
 }
