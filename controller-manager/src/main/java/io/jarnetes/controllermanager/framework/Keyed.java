@@ -1,10 +1,13 @@
 package io.jarnetes.controllermanager.framework;
 
+import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.ReconcileLoop;
 import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubemodel.KubeObject;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
@@ -16,6 +19,9 @@ public final class Keyed implements Controller {
     private final ReconcileLoop<String> loop;
     private final Pace pace = new Pace();
 
+    /** Keys whose last reconcile a full server has refused, with the delay that it asked for. */
+    private final Map<String, Duration> refused = new ConcurrentHashMap<>();
+
     /**
      * @param reconcile takes {@code namespace/name}
      */
@@ -24,7 +30,7 @@ public final class Keyed implements Controller {
             String name,
             int workers,
             ReconcileLoop.Reconciler<String> reconcile) {
-        this.loop = context.loop(name, workers, reconcile);
+        this.loop = context.loop(name, workers, key -> run(reconcile, key));
     }
 
     /** With a number of workers that a flag sets. */
@@ -107,7 +113,7 @@ public final class Keyed implements Controller {
 
     /**
      * Adds a key that reads many objects, after a change of one of them: changes that come close
-     * together cause one reconcile.
+     * together cause one reconcile. A key that a full server has refused waits for its retry.
      */
     public void addPaced(String key) {
         addPaced(key, Duration.ZERO);
@@ -117,7 +123,28 @@ public final class Keyed implements Controller {
      * @param batch the shortest time to wait for more changes
      */
     public void addPaced(String key, Duration batch) {
-        loop.addAfter(key, batch.plus(pace.pause(key)));
+        loop.addAfter(key, batch.plus(refused.getOrDefault(key, pace.pause(key))));
+    }
+
+    private void run(ReconcileLoop.Reconciler<String> reconcile, String key) {
+        try {
+            reconcile.reconcile(key);
+        } catch (ApiException e) {
+            if (e.forbiddenForNow()) {
+                refused.put(key, e.retryAfter());
+            } else {
+                endRefusal(key);
+            }
+            throw e;
+        }
+        endRefusal(key);
+    }
+
+    private void endRefusal(String key) {
+        if (refused.remove(key) != null) {
+            // Changes during this reconcile were still given the long delay.
+            addPaced(key);
+        }
     }
 
     public Keyed start() {

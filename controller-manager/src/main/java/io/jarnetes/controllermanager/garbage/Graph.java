@@ -24,7 +24,8 @@ final class Graph {
     static final String FOREGROUND = "foregroundDeletion";
 
     /**
-     * Checking an owner reads all its dependents, so with more it isn't done for each that goes.
+     * An owner that waits for at most this many dependents is checked whenever one is deleted. With
+     * more, checks are delayed and merged, because each reads all dependents.
      */
     static final int FEW_DEPENDENTS = 500;
 

@@ -216,7 +216,6 @@ public final class JobController implements Controller {
 
         @Override
         public void updated(KubeObject before, KubeObject after) {
-
             if (new Job(after).finished()) {
                 orphaned(after);
             }
@@ -224,7 +223,6 @@ public final class JobController implements Controller {
 
         @Override
         public void deleted(KubeObject job) {
-
             orphaned(job);
         }
 
