@@ -38,6 +38,16 @@ public interface Heap {
         return new OfJvm();
     }
 
+    /**
+     * The limit for a list or range. These can't be limited in bytes, so a small heap must ask for
+     * few items at a time.
+     *
+     * @param heapBytesPerItem allows for the largest item and its copies in a nearly full heap
+     */
+    static int pageSize(long heapBytesPerItem, int most) {
+        return Math.clamp(Runtime.getRuntime().maxMemory() / heapBytesPerItem, 1, most);
+    }
+
     /** Rounds up, for messages. */
     static long mebibytes(long bytes) {
         return Math.ceilDiv(bytes, 1 << 20);

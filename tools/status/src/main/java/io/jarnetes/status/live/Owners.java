@@ -1,6 +1,8 @@
 package io.jarnetes.status.live;
 
+import io.jarnetes.base.Heap;
 import io.jarnetes.cluster.observe.Observer;
+import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubemodel.JsonText;
 import io.jarnetes.kubemodel.Trees;
@@ -22,12 +24,9 @@ import tools.jackson.databind.JsonNode;
 record Owners(Observer observer) {
     private static final String DISCOVERY =
             "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
-    private static final String METADATA =
-            "application/json;g=meta.k8s.io;v=v1;as=PartialObjectMetadataList,application/json";
 
     /** Annotations may have 256 KiB, and the console runs this in the cluster's heap. */
-    private static final int PAGE_OBJECTS =
-            Math.clamp(Runtime.getRuntime().maxMemory() / (8 << 20), 1, 500);
+    private static final int PAGE_OBJECTS = Heap.pageSize(8 << 20, 500);
 
     boolean include(ObjectName object) {
         return observer.once("owners", this::names)
@@ -56,7 +55,9 @@ record Owners(Observer observer) {
         String next = "";
         do {
             JsonNode page =
-                    read(collection + "?limit=" + PAGE_OBJECTS + "&continue=" + next, METADATA);
+                    read(
+                            collection + "?limit=" + PAGE_OBJECTS + "&continue=" + next,
+                            ApiClient.METADATA_LIST);
             for (JsonNode object : Trees.items(page, "items")) {
                 for (JsonNode owner : Trees.items(object, "metadata", "ownerReferences")) {
                     String kind = Trees.text(owner, "kind").toLowerCase(Locale.ROOT);

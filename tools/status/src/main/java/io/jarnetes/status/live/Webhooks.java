@@ -1,5 +1,6 @@
 package io.jarnetes.status.live;
 
+import io.jarnetes.base.Heap;
 import io.jarnetes.cluster.directory.Policy;
 import io.jarnetes.cluster.network.Answer;
 import io.jarnetes.cluster.observe.Observer;
@@ -38,8 +39,7 @@ record Webhooks(Observer observer, Policy policy) {
     /**
      * A schema of 1 MB is a tree of about 8 MB, and the console runs this in the cluster's heap.
      */
-    private static final int CRDS_PER_PAGE =
-            Math.clamp(Runtime.getRuntime().maxMemory() / (64 << 20), 1, Pages.USUAL_SIZE);
+    private static final int CRDS_PER_PAGE = Heap.pageSize(64 << 20, Pages.USUAL_SIZE);
 
     private static final String CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 

@@ -1,6 +1,8 @@
 package io.jarnetes.etcd.ctl.client;
 
-/** A range can't be limited in bytes, so a small heap must ask for few values at a time. */
+import io.jarnetes.base.Heap;
+
+/** How many values a tool reads from etcd at a time. */
 public final class ValuePages {
     /** A value may have 1.5 MiB, and is copied a few times in a heap that may be nearly full. */
     private static final long HEAP_BYTES_PER_VALUE = 32 << 20;
@@ -9,6 +11,6 @@ public final class ValuePages {
 
     /** The limit for a range with values. */
     public static int size(int most) {
-        return Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_VALUE, 1, most);
+        return Heap.pageSize(HEAP_BYTES_PER_VALUE, most);
     }
 }

@@ -329,7 +329,7 @@ public final class RaftDriver {
     }
 
     private void compact(long index, long catchUpEntries) {
-        // Until the core knows that, it may still read these entries.
+        // The raft core may read these entries until it is told that they are applied.
         appliedTo(index);
         long byCount = index - catchUpEntries;
         long compactTo = Math.max(byCount, leaving(limits.catchUpBytes(), index));

@@ -27,9 +27,8 @@ final class Freelist {
     private int pendingCount;
     private int cursor;
 
-    // No free run has this many pages. A compaction leaves a great many short runs, and without
-    // this each
-    // large node of a commit would search them all.
+    // No free run has this many pages. A compaction leaves many short runs, and without this limit
+    // each large node of a commit would search them all.
     private int missingRun = Integer.MAX_VALUE;
 
     private final ArrayDeque<Freed> pending = new ArrayDeque<>();
