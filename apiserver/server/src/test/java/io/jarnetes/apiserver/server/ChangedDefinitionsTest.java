@@ -8,10 +8,12 @@ import io.jarnetes.apiserver.server.storage.FakeEtcdKv;
 import io.jarnetes.tests.support.Eventually;
 import java.io.BufferedReader;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** What follows from the change of a CRD or an APIService. */
 @Timeout(120)
@@ -97,6 +99,30 @@ class ChangedDefinitionsTest {
             api.get("/apis");
             api.await(own, 404);
             api.get(users);
+        }
+    }
+
+    @Test
+    void largeInstancesAreStreamedAndDeletedInPages() throws Exception {
+        String path = "/apis/x.test/v1/as";
+        String instance =
+                "{'apiVersion':'x.test/v1','kind':'Kas','metadata':{'name':'a%d','finalizers':[%s],'annotations':{'a':'%s'}}}";
+        try (ReadyApi api = new ReadyApi(dir, etcd)) {
+            define(api, "as", "x.test", "short");
+            api.await(path, 200);
+            for (int i = 10; i < 70; i++) {
+                api.ok(
+                        "POST",
+                        path,
+                        instance.formatted(i, i < 69 ? "'x.test/wait'" : "", "x".repeat(50_000)));
+            }
+            List<JsonNode> metadata = api.get(path).path("items").findValues("metadata");
+            assertThat(api.ok("TABLE", path, "").path("rows").findValues("metadata"))
+                    .hasSize(60)
+                    .isEqualTo(metadata);
+
+            api.ok("DELETE", DEFINITIONS + "/as.x.test", "");
+            api.await(path + "/a69", 404);
         }
     }
 }

@@ -19,7 +19,7 @@ final class HeapGauge {
         EXHAUSTED
     }
 
-    /** More than ten times as long as a collection takes. */
+    /** The pause between forced collections is over ten times as long as one of them takes. */
     private static final long REST_NANOS_PER_MEBIBYTE = 25_000_000;
 
     private final Heap heap;

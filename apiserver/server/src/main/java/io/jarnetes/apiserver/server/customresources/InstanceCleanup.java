@@ -28,6 +28,9 @@ final class InstanceCleanup implements AutoCloseable {
     private static final long FIRST_WAIT_MILLIS = 20;
     private static final long LONGEST_WAIT_MILLIS = 2_000;
 
+    /** A page stays in memory until its last instance is deleted. */
+    private static final int PAGE_INSTANCES = 50;
+
     private final Registry registry;
     private final DefinitionWriter definitions;
     private final Supplier<String> now;
@@ -104,11 +107,21 @@ final class InstanceCleanup implements AutoCloseable {
 
     private static boolean empty(Store store) {
         RequestContext context = RequestContext.internal("");
-        if (store.list(context, ListOptions.ALL).items().isEmpty()) {
+        if (store.list(context, page(1, "")).items().isEmpty()) {
             return true;
         }
-        store.deleteCollection(context, DeleteOptions.DEFAULT, ListOptions.ALL, AdmissionHook.NONE);
-        return store.list(context, ListOptions.ALL).items().isEmpty();
+        String next = "";
+        do {
+            ListOptions page = page(PAGE_INSTANCES, next);
+            next =
+                    store.deleteCollection(context, DeleteOptions.DEFAULT, page, AdmissionHook.NONE)
+                            .continueAtNewest();
+        } while (!next.isEmpty());
+        return store.list(context, page(1, "")).items().isEmpty();
+    }
+
+    private static ListOptions page(int limit, String token) {
+        return new ListOptions("", "", "", "", limit, token, false, null, null);
     }
 
     private void release(String name) {

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param object the state after the change; for a deletion the last state, with the deletion's
  *     revision
- * @param previous the state before the change; null for a creation
+ * @param previous the state before the change; null for a creation. For a deletion it is {@code
+ *     object}, so that the history holds only one copy
  * @param plain the event for watches without selectors, which all of them share
  */
 record CacheEvent(
@@ -30,11 +31,7 @@ record CacheEvent(
     static CacheEvent deleted(StoredObject previous, long revision) {
         StoredObject last = previous.deletedAt(revision);
         return new CacheEvent(
-                revision,
-                last,
-                previous,
-                true,
-                new WatchEvent.Change(WatchEvent.Type.DELETED, last));
+                revision, last, last, true, new WatchEvent.Change(WatchEvent.Type.DELETED, last));
     }
 
     /** The event for a watch that wants only {@code wanted}; null for none. */

@@ -2,7 +2,6 @@ package io.jarnetes.apiserver.server.storage;
 
 import io.jarnetes.apiserver.server.storage.etcd.EtcdKv;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
@@ -38,7 +37,14 @@ final class CachedLister extends Lister {
         View now = cacher.view(0);
         View kept = now.revision() == revision ? now : cacher.kept(revision);
         return kept == null
-                ? new EtcdRange(kv, cacher::decode, selection, from, revision).page(limit)
+                ? new EtcdRange(
+                                kv,
+                                cacher::decode,
+                                selection,
+                                from,
+                                revision,
+                                cacher.largestBytes())
+                        .page(limit)
                 : kept.page(selection, from, limit, cacher::keep);
     }
 
@@ -104,10 +110,9 @@ final class CachedLister extends Lister {
 
     @Override
     public List<StoredObject> sample(int most) {
-        List<StoredObject> all = new ArrayList<>();
-        cacher.objects().forEach(all::add);
+        SortedSnapshot<StoredObject> all = cacher.objects();
         int step = Math.ceilDiv(all.size(), most);
-        return IntStream.iterate(0, i -> i < all.size(), i -> i + step).mapToObj(all::get).toList();
+        return IntStream.iterate(0, i -> i < all.size(), i -> i + step).mapToObj(all::at).toList();
     }
 
     @Override

@@ -20,6 +20,7 @@ final class CachedObjects {
     private SortedSnapshot<View.Broken> broken = SortedSnapshot.empty();
     private @Nullable FieldIndex index;
     private long bytes;
+    private int largestBytes;
 
     CachedObjects(ObjectDecoder decoder, Log log) {
         this.decoder = decoder;
@@ -37,6 +38,16 @@ final class CachedObjects {
     /** The size of all objects' JSON. */
     long bytes() {
         return bytes;
+    }
+
+    /** The largest JSON so far. Deleted objects count, because etcd's history has them. */
+    int largestBytes() {
+        return largestBytes;
+    }
+
+    private void count(StoredObject object) {
+        bytes += object.json().length;
+        largestBytes = Math.max(largestBytes, object.json().length);
     }
 
     View at(long revision) {
@@ -63,7 +74,7 @@ final class CachedObjects {
         index = null;
         objects = loaded.objects();
         bytes = 0;
-        objects.forEach(each -> bytes += each.json().length);
+        objects.forEach(this::count);
         broken = loaded.broken();
         broken.visit(prefix, EtcdKv.prefixEnd(prefix), this::complain);
     }
@@ -113,7 +124,7 @@ final class CachedObjects {
         }
         objects = objects.with(change.key(), object);
         addToIndex(object);
-        bytes += object.json().length;
+        count(object);
         return CacheEvent.put(object, previous);
     }
 

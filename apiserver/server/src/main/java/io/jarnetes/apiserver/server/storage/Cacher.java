@@ -114,6 +114,10 @@ final class Cacher implements EtcdFeed.Sink, CacheLoader.Loadable {
         return lock.get(contents::bytes);
     }
 
+    int largestBytes() {
+        return lock.get(contents::largestBytes);
+    }
+
     /** Empty until the cache is loaded; never waits. */
     SortedSnapshot<StoredObject> objects() {
         return lock.get(contents::objects);

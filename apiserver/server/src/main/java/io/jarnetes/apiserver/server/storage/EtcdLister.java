@@ -5,27 +5,31 @@ import io.jarnetes.apiserver.server.storage.etcd.EtcdKv;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
+import java.util.concurrent.atomic.LongAccumulator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Lists and watches of a resource without a cache. Upstream treats Events like this: they outnumber
- * all other objects, and few clients read them. The feed only keeps their number up to date.
+ * all other objects, and few clients read them. The feed keeps their number up to date.
  */
 final class EtcdLister extends Lister implements EtcdFeed.Sink, CacheLoader.Loadable {
 
     private static final int MOST_SUSPECTS = 20;
 
-    /** Keys whose values a list or watch couldn't read. */
-    private final Set<String> suspects = ConcurrentHashMap.newKeySet();
+    /** The keys that a list or watch couldn't read. The feed keeps their values up to date. */
+    private final Map<String, EtcdKv.Kv> suspects = new ConcurrentSkipListMap<>();
+
+    private final LongAccumulator largestBytes = new LongAccumulator(Math::max, 0);
 
     private final EtcdKv kv;
     private final EtcdFeed feed;
     private final String prefix;
-    private final Function<EtcdKv.Kv, StoredObject> decode;
+    private final ObjectDecoder decoder;
     private final Set<EtcdWatcher> watchers = ConcurrentHashMap.newKeySet();
     private volatile Tally tally = new Tally();
     private volatile long compacted;
@@ -40,32 +44,44 @@ final class EtcdLister extends Lister implements EtcdFeed.Sink, CacheLoader.Load
         this.kv = kv;
         this.feed = feed;
         this.prefix = prefix;
-        this.decode = each -> decode(decoder, each);
+        this.decoder = decoder;
         feed.attach(prefix, this);
     }
 
-    private StoredObject decode(ObjectDecoder decoder, EtcdKv.Kv stored) {
+    private StoredObject decode(EtcdKv.Kv stored) {
+        largestBytes.accumulate(stored.value().length);
         try {
             return decoder.decode(stored.key(), stored.value(), stored.modRevision());
         } catch (UnreadableValueException e) {
-            if (suspects.size() < MOST_SUSPECTS) {
-                suspects.add(stored.key());
-            }
+            suspect(stored);
             throw e;
         }
     }
 
-    /** Reads the values again that have failed, because they may have been repaired since. */
+    private void suspect(EtcdKv.Kv stored) {
+        if (suspects.size() >= MOST_SUSPECTS
+                || suspects.putIfAbsent(stored.key(), stored) != null) {
+            return;
+        }
+        // The reader may be behind the feed, which then has passed the repair already.
+        EtcdKv.Kv now = null;
+        try {
+            now = kv.get(stored.key()).kv();
+        } finally {
+            if (now == null || now.modRevision() != stored.modRevision()) {
+                suspects.remove(stored.key(), stored);
+            }
+        }
+    }
+
+    /** Decodes the suspects again, because their values or the encryption keys may have changed. */
     @Override
     public List<StorageException> unreadable(int most) {
         List<StorageException> errors = new ArrayList<>();
-        for (String key : suspects.stream().sorted().limit(most).toList()) {
+        for (EtcdKv.Kv stored : suspects.values().stream().limit(most).toList()) {
             try {
-                EtcdKv.Kv stored = kv.get(key).kv();
-                if (stored != null) {
-                    var _ = decode.apply(stored);
-                }
-                suspects.remove(key);
+                var _ = decoder.decode(stored.key(), stored.value(), stored.modRevision());
+                suspects.remove(stored.key(), stored);
             } catch (UnreadableValueException e) {
                 errors.add(e);
             }
@@ -80,7 +96,11 @@ final class EtcdLister extends Lister implements EtcdFeed.Sink, CacheLoader.Load
 
     @Override
     Listing exactly(Selection selection, String from, long revision, long limit) {
-        return new EtcdRange(kv, decode, selection, from, revision).page(limit);
+        return range(selection, from, revision).page(limit);
+    }
+
+    private EtcdRange range(Selection selection, String from, long revision) {
+        return new EtcdRange(kv, this::decode, selection, from, revision, largestBytes.get());
     }
 
     private long current(long notOlderThan) {
@@ -101,7 +121,7 @@ final class EtcdLister extends Lister implements EtcdFeed.Sink, CacheLoader.Load
         long after = initial || resourceVersion <= 0 ? current(resourceVersion) : resourceVersion;
         EtcdWatcher watcher =
                 new EtcdWatcher(
-                        new EtcdRange(kv, decode, selection, selection.keyPrefix(), after),
+                        range(selection, selection.keyPrefix(), after),
                         initial,
                         bookmarks && Boolean.TRUE.equals(sendInitialEvents),
                         watchers::remove);
@@ -155,6 +175,9 @@ final class EtcdLister extends Lister implements EtcdFeed.Sink, CacheLoader.Load
     @Override
     public void onEvents(List<EtcdKv.Event> events) {
         for (EtcdKv.Event event : events) {
+            largestBytes.accumulate(event.kv().value().length);
+            suspects.computeIfPresent(
+                    event.kv().key(), (_, _) -> event.deleted() ? null : event.kv());
             if (event.created() || event.deleted()) {
                 tally.added.addAndGet(event.deleted() ? -1 : 1);
             }
@@ -163,6 +186,7 @@ final class EtcdLister extends Lister implements EtcdFeed.Sink, CacheLoader.Load
 
     @Override
     public void onReset() {
+        suspects.clear();
         watchers.forEach(EtcdWatcher::expire);
     }
 

@@ -15,13 +15,15 @@ import org.jspecify.annotations.Nullable;
  * The selected objects at one revision, which are read from etcd in parts whenever they are needed.
  *
  * @param from the first key
+ * @param largestBytes the size of the largest object that the resource is known to have had
  */
 record EtcdRange(
         EtcdKv kv,
         Function<EtcdKv.Kv, StoredObject> decode,
         Selection selection,
         String from,
-        long revision)
+        long revision,
+        long largestBytes)
         implements Iterable<StoredObject> {
 
     /** A larger list isn't held in memory, but read again while it is sent. */
@@ -105,7 +107,8 @@ record EtcdRange(
         }
 
         private void readPart() {
-            EtcdKv.Page page = read(at, selection.all() ? Math.min(partKeys, wanted) : partKeys);
+            long keys = Math.min(partKeys, PageSizes.mostKeys(largestBytes));
+            EtcdKv.Page page = read(at, selection.all() ? Math.min(keys, wanted) : keys);
             part.addAll(page.kvs());
             keysLeft = page.count();
             if (page.more()) {

@@ -41,6 +41,10 @@ public final class ListForms {
         this.limit = limit;
     }
 
+    long limitBytes() {
+        return limit;
+    }
+
     /** The object's form, which is made if it isn't cached. */
     public <T> T of(StoredObject object, Kind<T> kind) {
         @SuppressWarnings("unchecked") // only this class stores forms under this name

@@ -38,4 +38,28 @@ public record Listing(
     static Listing whole(List<StoredObject> items, long revision) {
         return new Listing(items, Long.toString(revision), "", null);
     }
+
+    public Listing withItems(List<StoredObject> others) {
+        return new Listing(others, resourceVersion, continueToken, remainingItemCount);
+    }
+
+    /** Like {@link #continueToken}, but the next page shows the newest state. */
+    public String continueAtNewest() {
+        return continueToken.isEmpty()
+                ? ""
+                : new ContinueToken(
+                                ContinueToken.INCONSISTENT,
+                                ContinueToken.decode(continueToken).start())
+                        .encode();
+    }
+
+    /** The same, but without items if they are lazy and etcd has compacted their revision. */
+    public Listing withoutExpiredItems() {
+        try {
+            var _ = items.iterator().hasNext();
+            return this;
+        } catch (ContinueExpiredException e) {
+            return withItems(List.of());
+        }
+    }
 }

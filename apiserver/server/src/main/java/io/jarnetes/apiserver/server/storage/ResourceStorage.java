@@ -30,6 +30,7 @@ public final class ResourceStorage {
     private final StorageCodec codec;
     private final Transformer transformer;
     private final EventLeases leases;
+    private final ListForms conversions;
     private final @Nullable Cacher cacher;
     private final Lister lister;
     private final AtomicReference<@Nullable Runnable> firstUse;
@@ -41,12 +42,14 @@ public final class ResourceStorage {
             StorageCodec codec,
             Transformer transformer,
             EventLeases leases,
+            ListForms conversions,
             Function<ObjectDecoder, Lister> listers) {
         this.kv = kv;
         this.prefix = prefix;
         this.codec = codec;
         this.transformer = transformer;
         this.leases = leases;
+        this.conversions = conversions;
         this.lister = listers.apply(this::decode);
         this.cacher = lister instanceof CachedLister cached ? cached.cacher() : null;
         this.firstUse = new AtomicReference<>();
@@ -59,6 +62,7 @@ public final class ResourceStorage {
         this.codec = other.codec;
         this.transformer = other.transformer;
         this.leases = other.leases;
+        this.conversions = other.conversions;
         this.cacher = other.cacher;
         this.lister = other.lister;
         this.firstUse = other.firstUse;
@@ -73,7 +77,8 @@ public final class ResourceStorage {
      */
     public ResourceStorage in(
             GroupVersionKind shown, GroupVersionKind stored, VersionConverter converter) {
-        return new ResourceStorage(this, new VersionView(shown, stored, converter, codec::json));
+        return new ResourceStorage(
+                this, new VersionView(shown, stored, converter, codec::json, conversions));
     }
 
     /** Whether objects may have to be converted before callers see them. */

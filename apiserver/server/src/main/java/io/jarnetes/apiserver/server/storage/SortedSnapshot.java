@@ -61,6 +61,25 @@ final class SortedSnapshot<V> {
         return null;
     }
 
+    /** The value at a position in key order. */
+    V at(int index) {
+        int skip = index;
+        Node<V> node = root;
+        while (node != null) {
+            int before = count(node.left);
+            if (skip == before) {
+                return node.value;
+            }
+            if (skip < before) {
+                node = node.left;
+            } else {
+                skip -= before + 1;
+                node = node.right;
+            }
+        }
+        throw new IndexOutOfBoundsException(index);
+    }
+
     SortedSnapshot<V> with(String key, V value) {
         return new SortedSnapshot<>(insert(root, key, value, priority(key)));
     }

@@ -45,6 +45,7 @@ public final class Storage implements AutoCloseable {
     private final Encryption encryption;
     private final EtcdFeed feed;
     private final EventLeases leases;
+    private final ListForms conversions = VersionView.newCache();
     private final @Nullable Compactor compactor;
     private final CacheLoader loader;
     private final Map<String, Storage> elsewhere = new HashMap<>();
@@ -230,6 +231,7 @@ public final class Storage implements AutoCloseable {
                         new StorageCodec(codec, defaults, hub, stored, converter, mediaType),
                         encryption.transformer(group, resource),
                         leases,
+                        conversions,
                         decoder ->
                                 storagePrefix.equals(UNCACHED)
                                         ? new EtcdLister(kv, feed, keys, decoder)

@@ -126,11 +126,8 @@ public final class StoredObject {
      *
      * @param extract must always be the same for a field, because its result is kept
      */
-    public String field(
-            String name,
-            Function<StoredObject, String>
-                    extract) { // Custom resources choose the names, so these don't share a list
-        // with the other forms.
+    public String field(String name, Function<StoredObject, String> extract) {
+        // Custom resources choose the names, so these don't share a list with the other forms.
         Form first = fields;
         if (find(first, name) instanceof String known) {
             return known;
@@ -166,34 +163,10 @@ public final class StoredObject {
     }
 
     /**
-     * The object in another version of its kind, converted by the first call and shared afterwards.
-     *
-     * @param convert returns compact JSON with the same resourceVersion
-     */
-    public StoredObject in(String apiVersion, Function<StoredObject, byte[]> convert) {
-        return (StoredObject)
-                form(
-                        "as:" + apiVersion,
-                        each -> new StoredObject(key, revision, convert.apply(each)));
-    }
-
-    /**
-     * Whether the object is already known in this version, so that {@link #in} needs no conversion.
-     */
-    public boolean isIn(String apiVersion) {
-        return known("as:" + apiVersion) != null;
-    }
-
-    /**
      * Something that was made from the bytes and is kept. The forms are a linked list, because few
      * objects have more than two.
      */
     private record Form(String name, Object value, @Nullable Form next) {}
-
-    private Object form(String name, Function<StoredObject, ?> make) {
-        Object known = known(name);
-        return known == null ? keep(name, make.apply(this)) : known;
-    }
 
     /** The form with this name; null if it isn't kept yet. */
     @Nullable Object known(String name) {

@@ -5,8 +5,11 @@ import io.jarnetes.apiserver.server.storage.codec.VersionConverter;
 import io.jarnetes.base.metrics.QueueMetrics;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -15,17 +18,25 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Shows the objects of a resource in one version, whatever their version in etcd is, and stores
- * them in the current storage version. Each object is converted only once for all readers.
+ * them in the current storage version. Readers share the converted objects through a cache of
+ * limited size.
  */
 final class VersionView {
 
     /** How many objects are converted by one call. */
     private static final int BATCH = 500;
 
+    /** A batch also ends when it reaches this size, because its trees are much larger. */
+    static final int BATCH_BYTES = 512 * 1024;
+
+    private static final int HEAP_PART = 32;
+
     private final GroupVersionKind shown;
     private final GroupVersionKind stored;
     private final VersionConverter converter;
     private final Function<ObjectNode, byte[]> json;
+    private final ListForms cache;
+    private final String formName;
 
     /**
      * The first bytes of each object in the shown version, by which it is recognized: custom
@@ -42,13 +53,21 @@ final class VersionView {
             GroupVersionKind shown,
             GroupVersionKind stored,
             VersionConverter converter,
-            Function<ObjectNode, byte[]> json) {
+            Function<ObjectNode, byte[]> json,
+            ListForms cache) {
         this.shown = shown;
         this.stored = stored;
         this.converter = converter;
         this.json = json;
+        this.cache = cache;
+        this.formName = "as:" + shown.apiVersion();
         this.head =
                 ("{\"apiVersion\":\"" + shown.apiVersion() + "\"").getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** A cache for the converted objects of all resources. */
+    static ListForms newCache() {
+        return new ListForms(Runtime.getRuntime().maxMemory() / HEAP_PART);
     }
 
     boolean isStored() {
@@ -61,44 +80,91 @@ final class VersionView {
                 && Arrays.equals(bytes, 0, head.length, head, 0, head.length);
     }
 
-    StoredObject show(StoredObject object) {
-        return isShown(object)
-                ? object
-                : object.in(
-                        shown.apiVersion(),
-                        each -> json.apply(converter.convert(each.tree(), shown)));
+    /** The object in the shown version; null if it must be converted first. */
+    private @Nullable StoredObject known(StoredObject object) {
+        return isShown(object) ? object : (StoredObject) object.known(formName);
     }
 
+    private StoredObject keep(StoredObject object, ObjectNode converted) {
+        return cache.of(
+                object,
+                new ListForms.Kind<StoredObject>(
+                        formName,
+                        each ->
+                                new StoredObject(
+                                        each.key(), each.revision(), json.apply(converted)),
+                        each -> each.json().length));
+    }
+
+    StoredObject show(StoredObject object) {
+        StoredObject known = known(object);
+        return known == null ? keep(object, converter.convert(object.tree(), shown)) : known;
+    }
+
+    /** A list whose copies don't fit into the cache is converted while it is read. */
     List<StoredObject> show(List<StoredObject> items) {
-        if (items.stream().allMatch(this::isShown)) {
-            return items;
+        List<StoredObject> converted =
+                new LazyItems(items.size(), () -> new Batches(items.iterator()));
+        long copyBytes =
+                items instanceof LazyItems
+                        ? Long.MAX_VALUE
+                        : items.stream()
+                                .filter(each -> !isShown(each))
+                                .mapToLong(each -> each.json().length)
+                                .sum();
+        if (copyBytes <= cache.limitBytes()) {
+            return copyBytes == 0 ? items : List.copyOf(converted);
         }
-        // Lazy items would be new objects in each pass, and lose their conversions.
-        List<StoredObject> objects = List.copyOf(items);
-        List<StoredObject> missing = new ArrayList<>();
-        for (StoredObject each : objects) {
-            if (!isShown(each) && !each.isIn(shown.apiVersion())) {
-                missing.add(each);
+        // A webhook that is down should fail the request before its response has begun.
+        items.stream().filter(each -> known(each) == null).findFirst().ifPresent(this::show);
+        return converted;
+    }
+
+    private final class Batches implements Iterator<StoredObject> {
+        private final Iterator<StoredObject> source;
+        private Iterator<StoredObject> ready = Collections.emptyIterator();
+
+        Batches(Iterator<StoredObject> source) {
+            this.source = source;
+        }
+
+        @Override
+        public boolean hasNext() {
+            return ready.hasNext() || source.hasNext();
+        }
+
+        @Override
+        public StoredObject next() {
+            if (!ready.hasNext()) {
+                ready = nextBatch().iterator();
             }
+            return ready.next();
         }
-        for (int from = 0; from < missing.size(); from += BATCH) {
-            List<StoredObject> some = missing.subList(from, Math.min(from + BATCH, missing.size()));
-            List<ObjectNode> converted =
-                    converter.convert(some.stream().map(StoredObject::tree).toList(), shown);
-            for (int i = 0; i < some.size(); i++) {
-                ObjectNode one = converted.get(i);
-                some.get(i).in(shown.apiVersion(), each -> json.apply(one));
+
+        private List<StoredObject> nextBatch() {
+            List<StoredObject> batch = new ArrayList<>();
+            List<Integer> missing = new ArrayList<>();
+            long bytes = 0;
+            while (missing.size() < BATCH && bytes < BATCH_BYTES && source.hasNext()) {
+                StoredObject object = source.next();
+                StoredObject known = known(object);
+                if (known == null) {
+                    missing.add(batch.size());
+                }
+                batch.add(known == null ? object : known);
+                bytes += object.json().length;
             }
+            if (!missing.isEmpty()) {
+                List<ObjectNode> trees = missing.stream().map(i -> batch.get(i).tree()).toList();
+                Iterator<ObjectNode> converted = converter.convert(trees, shown).iterator();
+                missing.forEach(i -> batch.set(i, keep(batch.get(i), converted.next())));
+            }
+            return batch;
         }
-        return objects.stream().map(this::show).toList();
     }
 
     Listing show(Listing listing) {
-        return new Listing(
-                show(listing.items()),
-                listing.resourceVersion(),
-                listing.continueToken(),
-                listing.remainingItemCount());
+        return listing.withItems(show(listing.items()));
     }
 
     /**
@@ -106,6 +172,8 @@ final class VersionView {
      */
     ObjectWatch show(ObjectWatch stream, @Nullable Predicate<StoredObject> filter) {
         return new ObjectWatch() {
+            private final ArrayDeque<WatchEvent> waiting = new ArrayDeque<>();
+
             @Override
             public void measure(QueueMetrics metrics) {
                 stream.measure(metrics);
@@ -113,12 +181,17 @@ final class VersionView {
 
             @Override
             public List<WatchEvent> next(Duration wait) throws InterruptedException {
+                if (waiting.isEmpty()) {
+                    waiting.addAll(stream.next(wait));
+                }
                 List<WatchEvent> events = new ArrayList<>();
-                for (WatchEvent event : stream.next(wait)) {
-                    WatchEvent seen =
-                            event instanceof WatchEvent.Change change
-                                    ? show(change, filter)
-                                    : event;
+                long bytes = 0;
+                while (!waiting.isEmpty() && (events.isEmpty() || bytes < BATCH_BYTES)) {
+                    WatchEvent seen = waiting.remove();
+                    if (seen instanceof WatchEvent.Change change) {
+                        bytes += change.bytes();
+                        seen = show(change, filter);
+                    }
                     if (seen != null) {
                         events.add(seen);
                     }
@@ -128,12 +201,12 @@ final class VersionView {
 
             @Override
             public List<WatchEvent> lastBookmark() {
-                return stream.lastBookmark();
+                return waiting.isEmpty() ? stream.lastBookmark() : List.of();
             }
 
             @Override
             public boolean ended() {
-                return stream.ended();
+                return waiting.isEmpty() && stream.ended();
             }
 
             @Override

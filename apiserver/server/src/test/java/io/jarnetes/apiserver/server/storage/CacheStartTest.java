@@ -9,6 +9,7 @@ import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.server.storage.Lister.Match;
 import io.jarnetes.apiserver.server.storage.Lister.Query;
 import io.jarnetes.apiserver.server.storage.codec.VersionConverter;
+import io.jarnetes.apiserver.server.storage.encryption.Encryption;
 import io.jarnetes.apiserver.server.storage.etcd.EtcdFeed;
 import io.jarnetes.apiserver.server.storage.etcd.EtcdKv;
 import io.jarnetes.base.Supervisor;
@@ -253,5 +254,17 @@ class CacheStartTest {
         write("x");
         assertThat(failure.get(10, TimeUnit.SECONDS)).isSameAs(error);
         feed.close();
+    }
+
+    @Test
+    void aSampleIsSpreadOverTheKeys() {
+        try (TestStorage storage = new TestStorage(new FakeEtcdKv(), Encryption.none())) {
+            for (int i = 0; i < 9; i++) {
+                storage.create("s" + i);
+            }
+            List<StoredObject> all = storage.list();
+            assertThat(storage.secrets().lister().sample(3))
+                    .containsExactly(all.get(0), all.get(3), all.get(6));
+        }
     }
 }

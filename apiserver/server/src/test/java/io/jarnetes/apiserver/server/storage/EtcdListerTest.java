@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.apiserver.server.storage.encryption.Encryption;
+import io.jarnetes.tests.support.Eventually;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,6 +80,10 @@ class EtcdListerTest {
         assertLazy(page, keys.subList(0, 120));
         assertLazy(selected, keys.subList(0, 129));
         assertThat(list(all, 0, page.continueToken()).items()).hasSize(10);
+
+        assertThat(whole.withoutExpiredItems()).isSameAs(whole);
+        kv.compact(kv.revision());
+        assertThat(whole.withoutExpiredItems().items()).isEmpty();
     }
 
     private static void assertLazy(Listing listing, List<String> keys) {
@@ -95,9 +100,14 @@ class EtcdListerTest {
         byte[] good = Objects.requireNonNull(kv.get(key).kv()).value();
         kv.put(key, new byte[1], 0);
         assertThatThrownBy(() -> List.copyOf(list(all, 0, "").items())).hasMessageContaining(key);
+        kv.away(true);
         assertThat(events.lister().unreadable(5)).singleElement().asString().contains(key);
+        kv.away(false);
 
+        Lister.Query past = new Lister.Query(kv.revision(), Lister.Match.EXACT, 0, "");
         kv.put(key, good, 0);
+        Eventually.until("the repair", () -> events.lister().unreadable(5).isEmpty());
+        assertThatThrownBy(() -> events.list(all, past)).hasMessageContaining(key);
         assertThat(events.lister().unreadable(5)).isEmpty();
     }
 
@@ -142,5 +152,21 @@ class EtcdListerTest {
         assertThat(events.notOlderThan(key, kv.revision())).isNotNull();
         assertThatThrownBy(() -> events.notOlderThan(key, 99))
                 .hasMessage("Too large resource version: 99, current: 2");
+    }
+
+    @Test
+    void partsAllowForTheLargestObject() {
+        List<String> keys = create(10, 1);
+        long largest = Runtime.getRuntime().maxMemory() / 400;
+        EtcdRange range =
+                new EtcdRange(
+                        kv,
+                        each -> new StoredObject(each.key(), 1, each.value()),
+                        all,
+                        events.prefix(),
+                        kv.revision(),
+                        largest);
+        assertThat(range.page(0).items()).map(StoredObject::key).isEqualTo(keys);
+        assertThat(kv.longestRange()).isEqualTo(3);
     }
 }

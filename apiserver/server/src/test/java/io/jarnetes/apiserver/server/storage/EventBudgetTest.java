@@ -151,4 +151,19 @@ class EventBudgetTest {
                                         .isEqualTo(StorageException.Kind.EXPIRED));
         assertThat(watcher.lastBookmark()).isEmpty();
     }
+
+    @Test
+    void aDeletionHoldsOneCopyAndItsSizeIsRemembered() {
+        FakeEtcdKv kv = new FakeEtcdKv();
+        try (TestStorage test = new TestStorage(kv, Encryption.none())) {
+            test.create("a");
+            StoredObject object = test.list().getFirst();
+            CacheEvent event = CacheEvent.deleted(object, 9);
+            assertThat(event.previous()).isSameAs(event.plain().object());
+
+            kv.delete(object.key());
+            assertThat(test.list()).isEmpty();
+            assertThat(test.secrets().cacher().largestBytes()).isEqualTo(object.json().length);
+        }
+    }
 }

@@ -22,6 +22,7 @@ public final class FakeEtcdKv implements EtcdKv {
     private final List<Watcher> watchers = new ArrayList<>();
     private long revision = 1;
     private long compacted;
+    private int longestRange;
     private long lease = 1;
     private volatile boolean away;
     private final AtomicReference<CountDownLatch> silence =
@@ -54,6 +55,11 @@ public final class FakeEtcdKv implements EtcdKv {
     /** How often ranges were read. */
     public int ranges() {
         return ranges.get();
+    }
+
+    /** The most values that one range has returned. */
+    synchronized int longestRange() {
+        return longestRange;
     }
 
     private void answer() {
@@ -92,6 +98,7 @@ public final class FakeEtcdKv implements EtcdKv {
             List<Kv> all = new ArrayList<>(state.subMap(from, end).values());
             boolean more = limit > 0 && all.size() > limit;
             List<Kv> page = more ? all.subList(0, (int) limit) : all;
+            longestRange = Math.max(longestRange, page.size());
             return new Page(List.copyOf(page), more, all.size(), revision);
         }
     }

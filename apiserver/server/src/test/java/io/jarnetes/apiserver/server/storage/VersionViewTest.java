@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -33,7 +34,11 @@ class VersionViewTest {
             };
     private final VersionView view =
             new VersionView(
-                    V2, V1, converter, tree -> tree.toString().getBytes(StandardCharsets.UTF_8));
+                    V2,
+                    V1,
+                    converter,
+                    tree -> tree.toString().getBytes(StandardCharsets.UTF_8),
+                    new ListForms(1_000));
 
     private static StoredObject object(String version, String name) {
         String json =
@@ -66,30 +71,61 @@ class VersionViewTest {
         assertThat(asked).as("the converted object is cached").containsExactly(2);
     }
 
+    private static ObjectWatch watch(List<WatchEvent> burst) {
+        return new ObjectWatch() {
+            @Override
+            public List<WatchEvent> next(Duration timeout) {
+                return burst;
+            }
+
+            @Override
+            public List<WatchEvent> lastBookmark() {
+                return List.of();
+            }
+
+            @Override
+            public boolean ended() {
+                return true;
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+
+    private static List<StoredObject> largeObjects() {
+        return Stream.generate(() -> object("v1", "x".repeat(VersionView.BATCH_BYTES / 2)))
+                .limit(4)
+                .toList();
+    }
+
+    @Test
+    void aLargeListIsConvertedInPartsAndNotKept() {
+        List<StoredObject> shown = view.show(largeObjects());
+        assertThat(asked).containsExactly(1);
+        shown.forEach(each -> assertThat(each.at("apiVersion").asString()).isEqualTo("g/v2"));
+        assertThat(asked).containsExactly(1, 2, 2);
+    }
+
+    @Test
+    void aLargeBurstIsConvertedInParts() throws InterruptedException {
+        List<WatchEvent> burst = new ArrayList<>();
+        largeObjects()
+                .forEach(each -> burst.add(new WatchEvent.Change(WatchEvent.Type.ADDED, each)));
+        ObjectWatch shown = view.show(watch(burst), null);
+        assertThat(shown.next(Duration.ZERO)).hasSize(2);
+        assertThat(shown.ended()).isFalse();
+        assertThat(shown.next(Duration.ZERO)).hasSize(2);
+        assertThat(shown.ended()).isTrue();
+    }
+
     @Test
     void aWatchSendsObjectsInItsVersion() throws InterruptedException {
         ObjectWatch raw =
-                new ObjectWatch() {
-                    @Override
-                    public List<WatchEvent> next(Duration timeout) {
-                        return List.of(
+                watch(
+                        List.of(
                                 new WatchEvent.Change(WatchEvent.Type.ADDED, object("v1", "a")),
-                                new WatchEvent.Bookmark(7, false));
-                    }
-
-                    @Override
-                    public List<WatchEvent> lastBookmark() {
-                        return List.of();
-                    }
-
-                    @Override
-                    public boolean ended() {
-                        return true;
-                    }
-
-                    @Override
-                    public void close() {}
-                };
+                                new WatchEvent.Bookmark(7, false)));
         List<WatchEvent> events = view.show(raw, null).next(Duration.ZERO);
         assertThat(versions(List.of(((WatchEvent.Change) events.getFirst()).object())))
                 .isEqualTo("ag/v2");

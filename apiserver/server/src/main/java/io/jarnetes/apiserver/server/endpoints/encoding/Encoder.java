@@ -123,24 +123,32 @@ public final class Encoder {
         if (streams(listing)) {
             return StreamedList.MEMORY_BYTES;
         }
-        // These forms consist of pieces of the stored JSON.
-        boolean pieces =
-                accepted.form() == Form.TABLE
-                        ? keptRows() != null
-                        : accepted.mediaType() == MediaType.JSON;
         return ListMemory.estimate(
-                listing.items(), pieces ? Form.OBJECT : accepted.form(), accepted.mediaType());
+                listing.items(), parsesAll() ? accepted.form() : Form.OBJECT, accepted.mediaType());
+    }
+
+    /** Whether a list in memory needs the trees of all its items at once. */
+    private boolean parsesAll() {
+        return switch (accepted.form()) {
+            case OBJECT -> false;
+            case TABLE -> keptRows() == null;
+            case PARTIAL, PARTIAL_LIST -> accepted.mediaType() != MediaType.JSON;
+        };
     }
 
     /** Whether the items are too many to have all their encodings in memory at once. */
     private boolean streams(Listing listing) {
-        return listing.items() instanceof LazyItems
-                || (accepted.mediaType() == MediaType.PROTOBUF
-                        && ListMemory.tooLargeToCopy(listing.items()));
+        List<StoredObject> items = listing.items();
+        boolean lazy = items instanceof LazyItems;
+        return switch (accepted.mediaType()) {
+            case JSON -> lazy || (parsesAll() && ListMemory.tooLargeToParse(items));
+            case YAML -> lazy && !parsesAll();
+            case PROTOBUF -> lazy || ListMemory.tooLargeToCopy(items);
+        };
     }
 
     public Body list(Listing listing) {
-        if (listing.items() instanceof LazyItems && accepted.mediaType() == MediaType.JSON) {
+        if (accepted.mediaType() == MediaType.JSON && streams(listing)) {
             return look(new StreamedList(listing, part -> inMemory(part).whole()));
         }
         if (accepted.form() == Form.OBJECT && accepted.mediaType() != MediaType.JSON) {

@@ -22,8 +22,16 @@ final class ListMemory {
     private ListMemory() {}
 
     static boolean tooLargeToCopy(List<StoredObject> items) {
-        return items.stream().mapToLong(each -> each.json().length).sum()
-                > Runtime.getRuntime().maxMemory() / HEAP_PART;
+        return bytes(items) > Runtime.getRuntime().maxMemory() / HEAP_PART;
+    }
+
+    /** Whether the items' trees would take more memory than streaming them. */
+    static boolean tooLargeToParse(List<StoredObject> items) {
+        return TREE_FACTOR * bytes(items) > StreamedList.MEMORY_BYTES;
+    }
+
+    private static long bytes(List<StoredObject> items) {
+        return items.stream().mapToLong(each -> each.json().length).sum();
     }
 
     static long estimate(List<StoredObject> items, Accepted.Form form, MediaType type) {

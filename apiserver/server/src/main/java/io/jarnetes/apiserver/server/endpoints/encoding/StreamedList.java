@@ -23,8 +23,7 @@ record StreamedList(Listing listing, Function<Listing, byte[]> encoder) implemen
     @Override
     public void writeTo(Consumer<byte[]> out) {
         byte[] empty = encode(List.of());
-        int open = Arrays.mismatch(empty, encode(List.of(listing.items().getFirst())));
-        out.accept(Arrays.copyOf(empty, open));
+        int open = -1;
         List<StoredObject> batch = new ArrayList<>();
         long bytes = 0;
         int left = listing.items().size();
@@ -33,6 +32,10 @@ record StreamedList(Listing listing, Function<Listing, byte[]> encoder) implemen
             bytes += item.json().length;
             if (--left == 0 || bytes >= BATCH_BYTES) {
                 byte[] whole = encode(batch);
+                if (open < 0) {
+                    open = Arrays.mismatch(empty, whole);
+                    out.accept(Arrays.copyOf(empty, open));
+                }
                 int close = whole.length - (empty.length - open);
                 whole[close] = (byte) (left == 0 ? ']' : ',');
                 out.accept(Arrays.copyOfRange(whole, open, left == 0 ? whole.length : close + 1));
@@ -43,11 +46,6 @@ record StreamedList(Listing listing, Function<Listing, byte[]> encoder) implemen
     }
 
     private byte[] encode(List<StoredObject> items) {
-        return encoder.apply(
-                new Listing(
-                        items,
-                        listing.resourceVersion(),
-                        listing.continueToken(),
-                        listing.remainingItemCount()));
+        return encoder.apply(listing.withItems(items));
     }
 }

@@ -294,7 +294,8 @@ public final class GenericStore implements Store {
                 "",
                 () -> {
                     found.items().forEach(each -> removeListed(context, each, options, admission));
-                    return found;
+                    // The deletions have succeeded, so a compaction must not break the answer.
+                    return found.withoutExpiredItems();
                 });
     }
 

@@ -98,7 +98,7 @@ public interface EtcdKv {
                 return at;
             }
             next = page.kvs().getLast().key() + '\0';
-            keys = PageSizes.keysAfter(page.kvs());
+            keys = Math.min(PageSizes.keysAfter(page.kvs()), PageSizes.SCAN_KEYS);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.storage.etcd;
 
+import io.jarnetes.base.Heap;
 import java.util.List;
 
 /**
@@ -8,13 +9,24 @@ import java.util.List;
  * on the connection. Small pages are slow, because etcd counts all remaining keys for each page.
  */
 public final class PageSizes {
-    /** The first page is short, because the size of the objects isn't known yet. */
-    public static final long FIRST_KEYS = 100;
+    private static final int MAX_KEYS = 5_000;
 
-    private static final long MAX_KEYS = 5_000;
+    /** The limit while a cache is loaded, when any of the next values may have a megabyte. */
+    public static final long SCAN_KEYS = Heap.pageSize(8 << 20, MAX_KEYS);
+
+    /** The first page is short, because the size of the objects isn't known yet. */
+    public static final long FIRST_KEYS = Math.min(100, SCAN_KEYS);
+
     private static final long TARGET_BYTES = 4 << 20;
 
+    private static final int HEAP_PART = 128;
+
     private PageSizes() {}
+
+    /** The most keys that are safe to read at once, because large values may follow small ones. */
+    public static long mostKeys(long largestBytes) {
+        return Heap.pageSize(HEAP_PART * Math.max(1, largestBytes), MAX_KEYS);
+    }
 
     /** The size of the page after this one, assuming that its objects are about as large. */
     public static long keysAfter(List<EtcdKv.Kv> page) {
