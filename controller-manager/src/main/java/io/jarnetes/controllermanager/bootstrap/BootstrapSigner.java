@@ -27,7 +27,8 @@ import javax.crypto.spec.SecretKeySpec;
  */
 public final class BootstrapSigner {
 
-    private static final String CLUSTER_INFO = "kube-public/cluster-info";
+    private static final String NAME = "cluster-info";
+    private static final String CLUSTER_INFO = "kube-public/" + NAME;
     private static final String SIGNATURE_PREFIX = "jws-kubeconfig-";
     private static final String ALGORITHM = "HmacSHA256";
 
@@ -40,7 +41,7 @@ public final class BootstrapSigner {
     private BootstrapSigner(ControllerContext context) {
         this.client = context.client("bootstrap-signer");
         this.clock = context.clock();
-        this.configMaps = context.informer(Resource.CONFIG_MAPS);
+        this.configMaps = context.informer(Resource.CONFIG_MAPS, NAME);
         this.secrets = context.informer(Resource.SECRETS);
         this.keyed =
                 new Keyed(context, "bootstrap_signer_queue", 1, this::reconcile)

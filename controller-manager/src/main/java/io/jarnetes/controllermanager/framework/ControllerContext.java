@@ -143,6 +143,13 @@ public final class ControllerContext implements AutoCloseable {
         return informer;
     }
 
+    /** The same for the objects of one name, so that no copies of the others are held. */
+    public Informer informer(Resource resource, String name) {
+        Informer informer = informers.named(resource, name);
+        needed.add(informer);
+        return informer;
+    }
+
     /** For resources that are found by discovery and may never sync, so no queue waits for them. */
     public Informers informers() {
         return informers;

@@ -15,8 +15,10 @@ import tools.jackson.databind.node.ObjectNode;
  * One page of a list from the API server. A whole list may not fit into memory.
  *
  * @param address the path and query that select these items
+ * @param restart the address of a new list's first page, with a limit that suits these items
+ * @param next the address of the following page. Both are empty on the last page
  */
-public record ListPage(String address, List<KubeObject> items) {
+public record ListPage(String address, List<KubeObject> items, String restart, String next) {
     /** Few enough that even a busy server deletes them within the time limit of one request. */
     private static final int MAX_ITEMS = 200;
 
@@ -25,12 +27,28 @@ public record ListPage(String address, List<KubeObject> items) {
 
     private static final long PAGE_BYTES = 2 << 20;
 
+    public static String firstAddress(String path) {
+        return path + "?limit=" + FIRST_ITEMS;
+    }
+
+    public static ListPage read(ApiClient client, String address, String accept) {
+        ObjectNode list = client.get(address, accept);
+        List<KubeObject> items = Trees.objects(list, "items").stream().map(KubeObject::of).toList();
+        String token = Trees.text(list, "metadata", "continue");
+        if (token.isEmpty()) {
+            return new ListPage(address, items, "", "");
+        }
+        String restart = address.substring(0, address.indexOf('?')) + "?limit=" + nextLimit(list);
+        String next = restart + "&continue=" + URLEncoder.encode(token, StandardCharsets.UTF_8);
+        return new ListPage(address, items, restart, next);
+    }
+
     /** The pages of a list. Each is requested when the iteration reaches it. */
     public static Iterable<ListPage> all(ApiClient client, String path, String accept) {
 
         return () ->
                 new Iterator<>() {
-                    private String address = path + "?limit=" + FIRST_ITEMS;
+                    private String address = firstAddress(path);
 
                     @Override
                     public boolean hasNext() {
@@ -42,22 +60,8 @@ public record ListPage(String address, List<KubeObject> items) {
                         if (!hasNext()) {
                             throw new NoSuchElementException();
                         }
-                        ObjectNode list = client.get(address, accept);
-                        ListPage page =
-                                new ListPage(
-                                        address,
-                                        Trees.objects(list, "items").stream()
-                                                .map(KubeObject::of)
-                                                .toList());
-                        String token = Trees.text(list, "metadata", "continue");
-                        address =
-                                token.isEmpty()
-                                        ? ""
-                                        : path
-                                                + "?limit="
-                                                + nextLimit(list)
-                                                + "&continue="
-                                                + URLEncoder.encode(token, StandardCharsets.UTF_8);
+                        ListPage page = read(client, address, accept);
+                        address = page.next();
                         return page;
                     }
                 };

@@ -44,12 +44,13 @@ final class Contents {
         }
     }
 
+    /** Whether objects are left, or may be because their deletion failed. */
     boolean remaining() {
-        return !instances.isEmpty();
+        return !instances.isEmpty() || !deletionFailures.isEmpty();
     }
 
     boolean done() {
-        return discoveryFailures.isEmpty() && deletionFailures.isEmpty() && instances.isEmpty();
+        return discoveryFailures.isEmpty() && !remaining();
     }
 
     /** Writes the conditions into a status. */

@@ -18,9 +18,12 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -130,27 +133,53 @@ public final class NamespaceController {
     private void empty(Resource resource, String namespace, Contents contents) {
         String path = resource.path(namespace);
         try {
-            boolean found = false;
-            for (ListPage page : ListPage.all(client, path, ApiClient.METADATA_LIST)) {
-                found |= !page.items().isEmpty();
-                if (!page.items().stream().allMatch(NamespaceController::inGracePeriod)) {
-                    deleteAll(path, page);
-                }
-            }
-            if (found) {
+            if (deletePages(path)) {
                 ListPage.all(client, path, ApiClient.METADATA_LIST)
                         .forEach(page -> contents.left(resource, page.items()));
             }
         } catch (ApiException e) {
-            if (e.gone()) {
-                // The list has expired. Going on could delete what the remaining Pods need.
-                throw e;
-            }
+
             // The resource has gone meanwhile, or doesn't support deleting collections.
             if (!e.notFound() && e.code() != 405) {
                 contents.failed(e);
             }
         }
+    }
+
+    /**
+     * Returns whether there were any objects. While pages disappear completely, each comes from a
+     * new list: the server soon has to read a continued one from etcd's history. Once an object
+     * stays, the list is continued, so that the work remains linear.
+     */
+    private boolean deletePages(String path) {
+        ListPage page = read(ListPage.firstAddress(path));
+        boolean found = !page.items().isEmpty() || !page.next().isEmpty();
+        boolean allGone = true;
+        while (true) {
+            if (page.items().stream().allMatch(NamespaceController::inGracePeriod)) {
+                allGone = false;
+            } else {
+                deleteAll(path, page);
+            }
+            if (page.next().isEmpty()) {
+                return found;
+            }
+            if (allGone) {
+                ListPage fresh = read(page.restart());
+                allGone = Collections.disjoint(names(page), names(fresh));
+                page = allGone ? fresh : read(page.next());
+            } else {
+                page = read(page.next());
+            }
+        }
+    }
+
+    private ListPage read(String address) {
+        return ListPage.read(client, address, ApiClient.METADATA_LIST);
+    }
+
+    private static Set<String> names(ListPage page) {
+        return page.items().stream().map(KubeObject::name).collect(Collectors.toSet());
     }
 
     /** Deleting such a pod again changes nothing. */

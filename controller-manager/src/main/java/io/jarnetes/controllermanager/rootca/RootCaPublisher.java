@@ -37,16 +37,11 @@ public final class RootCaPublisher {
         this.client = context.client(ACCOUNT);
         this.certificate = certificate;
         this.namespaces = context.informer(Resource.NAMESPACES);
-        this.configMaps = context.informer(Resource.CONFIG_MAPS);
+        this.configMaps = context.informer(Resource.CONFIG_MAPS, NAME);
         this.keyed =
                 new Keyed(context, "root_ca_cert_publisher", WORKERS, this::reconcile)
                         .watch(namespaces)
-                        .watch(
-                                configMaps,
-                                map ->
-                                        map.name().equals(NAME)
-                                                ? List.of(map.namespace())
-                                                : List.of());
+                        .watch(configMaps, map -> List.of(map.namespace()));
     }
 
     /** Starts the controller; without a CA certificate it does nothing. */

@@ -3,6 +3,7 @@ package io.jarnetes.controllermanager.namespace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.controllermanager.framework.World;
+import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
@@ -127,6 +128,33 @@ class NamespaceControllerTest {
             assertThat(world.server().writes())
                     .filteredOn(ask -> ask.method().equals("DELETE"))
                     .hasSize(3);
+        }
+    }
+
+    @Test
+    void nothingElseIsDeletedUntilAllPagesOfPodsAreGone() {
+        try (World world = new World()) {
+            world.store()
+                    .create(Resource.NAMESPACES, "", Json.of("metadata", Json.of("name", "ns")));
+            for (int i = 0; i < 70; i++) {
+                thing(world, Resource.PODS, "p" + i, "");
+            }
+            thing(world, Resource.CONFIG_MAPS, "a", "");
+            world.store().delete(Resource.NAMESPACES, "", "ns", Trees.object());
+            world.server()
+                    .refuse(ask ->
+                            ask.toString().startsWith("DELETE pods")
+                                    ? ApiException.of(500, Json.of("message", "busy"))
+                                    : null);
+
+            world.start(NamespaceController::start).advance(GRACE);
+            assertThat(message(world, "NamespaceDeletionContentFailure")).contains("busy");
+            assertThat(world.names(Resource.CONFIG_MAPS)).containsExactly("a");
+
+            world.server().refuse(_ -> null);
+            world.advance(GRACE);
+            assertThat(world.pods()).isEmpty();
+            assertThat(world.names(Resource.NAMESPACES)).isEmpty();
         }
     }
 

@@ -9,6 +9,7 @@ import io.jarnetes.kubeclient.StoppedException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * One informer for each resource, shared by all users in a program, and started when it is first
@@ -21,6 +22,7 @@ public final class Informers implements AutoCloseable {
     private final Supervisor supervisor;
     private final Map<Resource, Informer> informers = new LinkedHashMap<>();
     private final Map<Resource, Informer> metadata = new LinkedHashMap<>();
+    private final Map<String, Informer> named = new LinkedHashMap<>();
     private final PartTable parts = new PartTable();
     private boolean closed;
 
@@ -43,6 +45,22 @@ public final class Informers implements AutoCloseable {
         return informers.computeIfAbsent(
                 resource,
                 r -> new Informer(client, r, r.path(), "", parts, log, supervisor).start());
+    }
+
+    /**
+     * An informer of the objects with this name, in all namespaces.
+     *
+     * @throws StoppedException after {@link #close}
+     */
+    public synchronized Informer named(Resource resource, String name) {
+        if (closed) {
+            throw new StoppedException();
+        }
+        String path = resource.path();
+        String query = "fieldSelector=metadata.name%3D" + name;
+        return named.computeIfAbsent(
+                path + "?" + query,
+                _ -> new Informer(client, resource, path, query, parts, log, supervisor).start());
     }
 
     /**
@@ -83,7 +101,7 @@ public final class Informers implements AutoCloseable {
 
     /** The informers of whole objects that were requested so far. */
     public synchronized List<Informer> all() {
-        return List.copyOf(informers.values());
+        return Stream.concat(informers.values().stream(), named.values().stream()).toList();
     }
 
     /** Waits for the first lists of {@link #all} informers. */
@@ -104,7 +122,8 @@ public final class Informers implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
-        informers.values().forEach(Informer::close);
+        all().forEach(Informer::close);
+        named.clear();
         informers.clear();
         metadata.values().forEach(Informer::close);
         metadata.clear();
