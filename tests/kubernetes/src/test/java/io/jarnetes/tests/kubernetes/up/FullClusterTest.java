@@ -8,6 +8,7 @@ import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.net.kubeconfig.KubeConfig;
+import io.jarnetes.tests.support.Checkout;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Jar;
 import io.jarnetes.tests.support.Sample;
@@ -61,6 +62,10 @@ class FullClusterTest {
               - name: v1
                 served: true
                 storage: true
+                schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
+              - name: v2
+                served: true
+                storage: false
                 schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
             END
             """;
@@ -141,9 +146,13 @@ class FullClusterTest {
 
         // A restart frees some memory, and the clean-up must work without that.
         fill(filler, up);
+        if (filler == Filler.CONFIG_MAPS) {
+            rewriteAndReadHistory();
+        }
         shell().ok(filler.cleanUp);
         await("kubectl create deployment new --image=nginx", "created");
         await("kubectl get deployment new", "1/1");
+        awaitCleanUp(filler);
         assertThat(status()).doesNotContain(FULL);
         assertThat(up.runs()).isTrue();
     }
@@ -155,8 +164,7 @@ class FullClusterTest {
         if (test.collector() == Collector.G1) {
             flags.addAll(List.of("-XX:-UseSerialGC", "-XX:+UseG1GC"));
         } else {
-            flags.addAll(List.of("-Xms64m", "-XX:NewSize=40m", "-XX:SurvivorRatio=4"));
-            flags.addAll(List.of("-XX:NewRatio=4", "-XX:MarkSweepDeadRatio=0"));
+            flags.addAll(heapFlags());
         }
         // With enough nodes, the Pods start and grow after they have been accepted.
         int nodes = test.equals(new Case(Filler.PODS, Collector.G1)) ? 100 : 2;
@@ -169,6 +177,19 @@ class FullClusterTest {
         return starts.getLast();
     }
 
+    private static List<String> heapFlags() throws IOException {
+        Path file =
+                Checkout.path(
+                        "launcher/src/main/resources/io/jarnetes/launcher/install/jvm-flags.txt");
+        List<String> flags =
+                Files.readAllLines(file).stream()
+                        .filter(line -> line.startsWith("kube_heap "))
+                        .flatMap(line -> Stream.of(line.split(" +")).skip(1))
+                        .toList();
+        assertThat(flags).isNotEmpty();
+        return flags;
+    }
+
     private Tools shell() throws IOException {
         return Tools.ofEnv(Files.readString(DataDirectory.envFile(dir.resolve("data")))).patient();
     }
@@ -177,6 +198,29 @@ class FullClusterTest {
         Jar up = starts.getLast();
         shell().until(command, text -> text.contains(wanted) || !up.runs());
         assertThat(up.runs()).as("whether `up` still runs").isTrue();
+    }
+
+    private void awaitCleanUp(Filler filler) throws IOException {
+        switch (filler) {
+            case PODS ->
+                    await(
+                            "kubectl -n full get deployment web -o 'jsonpath=<{.status.replicas}>'",
+                            "<2>");
+            case CONFIG_MAPS -> await("kubectl get namespace full", "NotFound");
+            case CUSTOM_RESOURCES -> await("kubectl get crd widgets.example.com", "NotFound");
+        }
+    }
+
+    /** The writes push the earlier state out of the cache, so it is read from etcd. */
+    private void rewriteAndReadHistory() throws IOException {
+        Tools shell = shell();
+        String version =
+                shell.ok("kubectl label namespace full c=d -o jsonpath={.metadata.resourceVersion}")
+                        .strip();
+        shell.ok("kubectl -n full label configmaps --all a=b");
+        shell.ok(
+                "kubectl get --raw '/api/v1/configmaps?limit=500&resourceVersion=%s' >/dev/null"
+                        .formatted(version));
     }
 
     private String status() throws IOException {
