@@ -25,14 +25,18 @@ final class Faults {
         refusedAtStart = refusedWrites(api.require("GET", "/metrics", ""));
     }
 
-    /** Adds the numbers since the cluster became ready. */
-    void addTo(LargeFigures figures, String prefix) throws IOException, InterruptedException {
+    void addFailedWrites(LargeFigures figures, String prefix) {
         figures.beside(
                 prefix + "writes.failed",
                 "writes",
                 api.failedWrites.doubleValue(),
                 "the benchmark's writes",
                 api.writes.doubleValue());
+    }
+
+    /** Adds the numbers since the cluster became ready. */
+    void addTo(LargeFigures figures, String prefix) throws IOException, InterruptedException {
+        addFailedWrites(figures, prefix);
         String metrics = api.require("GET", "/metrics", "");
         figures.beside(
                 prefix + "writes.refused",

@@ -62,7 +62,7 @@ final class FollowUps {
                     memoryAfterRest("defragmented");
                     figures.alone("defragmented.heap", "MiB", load.liveHeapMib("defragmented"));
                 });
-        figures.alone("all.writes.failed", "writes", api.failedWrites.doubleValue());
+        faults.addFailedWrites(figures, "all.");
     }
 
     void status() throws InterruptedException {

@@ -17,10 +17,14 @@ import java.util.List;
 public final class LargeBench {
     private static final String QUOTA = "--etcd-arg=quota-backend-bytes=8589934592";
 
+    /** {@link Faults} counts Events, and a slow machine needs more than their usual hour. */
+    private static final String EVENT_TTL = "--kube-apiserver-arg=event-ttl=24h";
+
     /** On two cores, upstream's scheduler loses its Lease under this load. */
     private static final List<String> UPSTREAM_FLAGS =
             List.of(
                     QUOTA,
+                    EVENT_TTL,
                     "--storage-media-type=application/vnd.kubernetes.protobuf",
                     "--kube-controller-manager-arg=leader-elect=false",
                     "--kube-scheduler-arg=leader-elect=false");
@@ -75,7 +79,7 @@ public final class LargeBench {
                         .resolve(name);
         Folders.delete(folder);
         Cluster cluster = Cluster.in(folder, run, our, members, nodes);
-        cluster.configure(heap, our ? List.of(QUOTA) : UPSTREAM_FLAGS);
+        cluster.configure(heap, our ? List.of(QUOTA, EVENT_TTL) : UPSTREAM_FLAGS);
         return cluster;
     }
 
