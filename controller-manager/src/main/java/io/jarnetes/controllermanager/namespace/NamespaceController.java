@@ -138,7 +138,6 @@ public final class NamespaceController {
                         .forEach(page -> contents.left(resource, page.items()));
             }
         } catch (ApiException e) {
-
             // The resource has gone meanwhile, or doesn't support deleting collections.
             if (!e.notFound() && e.code() != 405) {
                 contents.failed(e);

@@ -27,7 +27,7 @@ public final class MemoryGuard implements AdmissionPlugin {
     /** A start can fill a heap that is too small within a second, and should say so first. */
     private static final Duration INTERVAL = Duration.ofMillis(100);
 
-    private static final int ROUNDS_PER_ESTIMATE = 10;
+    private static final int ROUNDS_PER_SECOND = 10;
 
     /** Limits our controllers' back-off, so that they go on soon after a clean-up. */
     private static final int RETRY_SECONDS = 10;
@@ -100,11 +100,13 @@ public final class MemoryGuard implements AdmissionPlugin {
     }
 
     private void follow(Consumer<String> warnings) {
+        HeapShrinker shrinker = new HeapShrinker(heap::collect);
         boolean wasFull = false;
         for (long round = 0; !closed; round++) {
-            if (round % ROUNDS_PER_ESTIMATE == 0) {
+            if (round % ROUNDS_PER_SECOND == 0) {
                 growthBytes = PodGrowth.bytes(storage, heap.usableBytes() / 8);
                 gauge.expect(growthBytes);
+                shrinker.update(Stored.in(storage).weightBytes());
             }
             boolean full = gauge.follow() != Level.ROOM;
             if (full && !wasFull) {

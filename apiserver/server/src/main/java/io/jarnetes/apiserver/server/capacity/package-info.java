@@ -1,7 +1,8 @@
 /**
  * Keeps stored objects from overflowing the heap. {@code HeapGauge} finds out how full it is,
  * {@code Need} says which writes go on regardless, and {@link
- * io.jarnetes.apiserver.server.capacity.MemoryGuard} refuses the others.
+ * io.jarnetes.apiserver.server.capacity.MemoryGuard} refuses the others. Its thread also runs
+ * {@code HeapShrinker}.
  *
  * <p>Invariant: only a full collection makes the heap count as full, so garbage never does.
  *
