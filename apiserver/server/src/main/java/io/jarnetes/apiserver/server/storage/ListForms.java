@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.storage;
 import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 
 /**
@@ -19,7 +20,7 @@ public final class ListForms {
     /** With a small heap, the limit is this part of it. */
     private static final int HEAP_PART = 16;
 
-    private final long limit;
+    private final LongSupplier limit;
     private final ArrayDeque<Kept> kept = new ArrayDeque<>();
     private long held;
 
@@ -38,11 +39,16 @@ public final class ListForms {
     }
 
     ListForms(long limit) {
+        this(() -> limit);
+    }
+
+    /** A limit that has fallen takes effect with the next new form. */
+    ListForms(LongSupplier limit) {
         this.limit = limit;
     }
 
     long limitBytes() {
-        return limit;
+        return limit.getAsLong();
     }
 
     /** The object's form, which is made if it isn't cached. */
@@ -62,7 +68,8 @@ public final class ListForms {
     private synchronized void note(StoredObject object, String name, long bytes) {
         kept.add(new Kept(new WeakReference<>(object), name, bytes));
         held += bytes;
-        while (held > limit) {
+        long most = limitBytes();
+        while (held > most) {
             Kept oldest = kept.remove();
             held -= oldest.bytes;
             StoredObject of = oldest.object.get();

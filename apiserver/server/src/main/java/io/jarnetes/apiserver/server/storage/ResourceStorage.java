@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
@@ -90,6 +91,12 @@ public final class ResourceStorage {
         return object == null || view == null ? object : view.show(object);
     }
 
+    /** A field for selectors, in the version that callers see. See {@link StoredObject#field}. */
+    public String field(
+            StoredObject object, String name, BiFunction<StoredObject, String, String> extract) {
+        return view == null ? extract.apply(object, name) : view.field(object, name, extract);
+    }
+
     /** Sets a task that runs once, when an object is first read or written. */
     void onFirstUse(Runnable task) {
         firstUse.set(task);
@@ -131,7 +138,7 @@ public final class ResourceStorage {
     public Listing list(Selection selection, Lister.Query query) {
         return view == null
                 ? lister.list(selection, query)
-                : view.show(lister.list(selection.convertingBy(view::show), query));
+                : view.show(lister.list(selection.withOneFilter(), query));
     }
 
     /** See {@link Lister#watch}. */

@@ -3,7 +3,6 @@ package io.jarnetes.apiserver.server.storage;
 import io.jarnetes.apiserver.server.storage.etcd.EtcdKv;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param filter by label and field selectors; null for all
  * @param field a field for which the filter requires a certain value, used to find the watches that
  *     an event concerns, and the objects of a list; null for none
- * @param converted a filter that must see objects in the version that the client asked for; null
- *     for none. A conversion may call a webhook, so this never runs while the cache is locked
+ * @param converted a filter that may convert objects, by {@link ResourceStorage#field}; null for
+ *     none. A conversion may call a webhook, so this never runs while the cache is locked
  */
 public record Selection(
         String keyPrefix,
@@ -48,22 +47,19 @@ public record Selection(
         return new Selection(keyPrefix, false, null);
     }
 
-    /** The same with a filter for converted objects. */
+    /** The same with a filter that may convert objects. */
     public Selection afterConversion(Predicate<StoredObject> test) {
         return new Selection(keyPrefix, exactKey, filter, field, test);
     }
 
     /** The same with both filters in one, for lists, which read a snapshot of the cache. */
-    Selection convertingBy(UnaryOperator<StoredObject> conversion) {
+    Selection withOneFilter() {
         Predicate<StoredObject> late = converted;
         if (late == null) {
             return this;
         }
         return new Selection(
-                keyPrefix,
-                exactKey,
-                object -> matches(object) && late.test(conversion.apply(object)),
-                field);
+                keyPrefix, exactKey, object -> matches(object) && late.test(object), field);
     }
 
     boolean all() {

@@ -12,6 +12,7 @@ import io.jarnetes.apiserver.server.storage.etcd.EtcdFeed;
 import io.jarnetes.apiserver.server.storage.etcd.EtcdKv;
 import io.jarnetes.apiserver.server.storage.etcd.EventLeases;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
+import io.jarnetes.base.Heap;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
 import jakarta.inject.Inject;
@@ -45,7 +46,7 @@ public final class Storage implements AutoCloseable {
     private final Encryption encryption;
     private final EtcdFeed feed;
     private final EventLeases leases;
-    private final ListForms conversions = VersionView.newCache();
+    private final ListForms conversions = VersionView.newCache(Heap.ofThisProcess());
     private final @Nullable Compactor compactor;
     private final CacheLoader loader;
     private final Map<String, Storage> elsewhere = new HashMap<>();

@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.storage;
 
 import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.server.storage.codec.VersionConverter;
+import io.jarnetes.base.Heap;
 import io.jarnetes.base.metrics.QueueMetrics;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +31,10 @@ final class VersionView {
     /** A batch also ends when it reaches this size, because its trees are much larger. */
     static final int BATCH_BYTES = 512 * 1024;
 
-    private static final int HEAP_PART = 32;
+    private static final int HEAP_PART = 8;
+
+    /** The cache's part while half of the heap is in use. */
+    private static final int CROWDED_HEAP_PART = 32;
 
     private final GroupVersionKind shown;
     private final GroupVersionKind stored;
@@ -66,8 +71,10 @@ final class VersionView {
     }
 
     /** A cache for the converted objects of all resources. */
-    static ListForms newCache() {
-        return new ListForms(Runtime.getRuntime().maxMemory() / HEAP_PART);
+    static ListForms newCache(Heap heap) {
+        long bytes = heap.usableBytes();
+        return new ListForms(
+                () -> bytes / (heap.mayHold(bytes / 2) ? CROWDED_HEAP_PART : HEAP_PART));
     }
 
     boolean isStored() {
@@ -101,23 +108,45 @@ final class VersionView {
         return known == null ? keep(object, converter.convert(object.tree(), shown)) : known;
     }
 
-    /** A list whose copies don't fit into the cache is converted while it is read. */
+    /** The value stays with the stored object, so selectors don't depend on the cache's size. */
+    String field(
+            StoredObject object, String name, BiFunction<StoredObject, String, String> extract) {
+        return isShown(object)
+                ? extract.apply(object, name)
+                : object.field(formName + " " + name, each -> extract.apply(show(each), name));
+    }
+
+    /**
+     * Converts all items now, so that a webhook's error fails the request before its response has
+     * begun. If the copies don't fit into the cache, they are made again while the list is read.
+     */
     List<StoredObject> show(List<StoredObject> items) {
+        if (items.stream().allMatch(this::isShown)) {
+            return items;
+        }
         List<StoredObject> converted =
                 new LazyItems(items.size(), () -> new Batches(items.iterator()));
-        long copyBytes =
-                items instanceof LazyItems
-                        ? Long.MAX_VALUE
-                        : items.stream()
-                                .filter(each -> !isShown(each))
-                                .mapToLong(each -> each.json().length)
-                                .sum();
-        if (copyBytes <= cache.limitBytes()) {
-            return copyBytes == 0 ? items : List.copyOf(converted);
+        List<StoredObject> held = new ArrayList<>();
+        long bytes = 0;
+        long checkedBytes = 0;
+        Iterator<StoredObject> rest = converted.iterator();
+        while (rest.hasNext()) {
+            StoredObject each = rest.next();
+            if (items instanceof LazyItems || !isShown(items.get(held.size()))) {
+                bytes += each.json().length;
+            }
+            held.add(each);
+            // Other lists may fill the heap meanwhile, which lowers the limit.
+            if (bytes - checkedBytes >= BATCH_BYTES) {
+                checkedBytes = bytes;
+                if (bytes > cache.limitBytes()) {
+                    held.clear();
+                    rest.forEachRemaining(_ -> {});
+                    return converted;
+                }
+            }
         }
-        // A webhook that is down should fail the request before its response has begun.
-        items.stream().filter(each -> known(each) == null).findFirst().ifPresent(this::show);
-        return converted;
+        return held;
     }
 
     private final class Batches implements Iterator<StoredObject> {
@@ -184,19 +213,37 @@ final class VersionView {
                 if (waiting.isEmpty()) {
                     waiting.addAll(stream.next(wait));
                 }
-                List<WatchEvent> events = new ArrayList<>();
-                long bytes = 0;
-                while (!waiting.isEmpty() && (events.isEmpty() || bytes < BATCH_BYTES)) {
-                    WatchEvent seen = waiting.remove();
-                    if (seen instanceof WatchEvent.Change change) {
-                        bytes += change.bytes();
-                        seen = show(change, filter);
-                    }
-                    if (seen != null) {
-                        events.add(seen);
-                    }
+                List<WatchEvent> events = nextPart();
+                while (events.isEmpty() && !waiting.isEmpty()) {
+                    events = nextPart();
                 }
                 return events;
+            }
+
+            private List<WatchEvent> nextPart() {
+                List<WatchEvent> events = new ArrayList<>();
+                List<StoredObject> objects = new ArrayList<>();
+                long bytes = 0;
+                while (!waiting.isEmpty() && bytes < BATCH_BYTES) {
+                    WatchEvent event = waiting.remove();
+                    events.add(event);
+                    if (event instanceof WatchEvent.Change change) {
+                        bytes += change.bytes();
+                        objects.add(change.object());
+                    }
+                }
+                Batches converted = new Batches(objects.iterator());
+                List<WatchEvent> selected = new ArrayList<>();
+                for (WatchEvent event : events) {
+                    WatchEvent seen =
+                            event instanceof WatchEvent.Change change
+                                    ? show(change, converted.next(), filter)
+                                    : event;
+                    if (seen != null) {
+                        selected.add(seen);
+                    }
+                }
+                return selected;
             }
 
             @Override
@@ -218,8 +265,7 @@ final class VersionView {
 
     /** A change as a watch with this filter sees it; null if it doesn't. */
     private WatchEvent.@Nullable Change show(
-            WatchEvent.Change change, @Nullable Predicate<StoredObject> filter) {
-        StoredObject now = show(change.object());
+            WatchEvent.Change change, StoredObject now, @Nullable Predicate<StoredObject> filter) {
         if (filter == null) {
             return new WatchEvent.Change(change.type(), now);
         }

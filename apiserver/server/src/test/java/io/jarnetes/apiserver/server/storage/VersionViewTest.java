@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.server.storage.codec.VersionConverter;
@@ -17,6 +18,8 @@ class VersionViewTest {
     private static final GroupVersionKind V1 = new GroupVersionKind("g", "v1", "K");
     private static final GroupVersionKind V2 = new GroupVersionKind("g", "v2", "K");
 
+    private long limitBytes = 1_000;
+    private int failingCall;
     private final List<Integer> asked = new ArrayList<>();
     private final VersionConverter converter =
             new VersionConverter() {
@@ -28,6 +31,9 @@ class VersionViewTest {
                 @Override
                 public List<ObjectNode> convert(List<ObjectNode> objects, GroupVersionKind to) {
                     asked.add(objects.size());
+                    if (asked.size() == failingCall) {
+                        throw new IllegalStateException("refused");
+                    }
                     objects.forEach(each -> each.put("apiVersion", to.apiVersion()));
                     return objects;
                 }
@@ -38,7 +44,7 @@ class VersionViewTest {
                     V1,
                     converter,
                     tree -> tree.toString().getBytes(StandardCharsets.UTF_8),
-                    new ListForms(1_000));
+                    new ListForms(() -> limitBytes));
 
     private static StoredObject object(String version, String name) {
         String json =
@@ -102,9 +108,44 @@ class VersionViewTest {
     @Test
     void aLargeListIsConvertedInPartsAndNotKept() {
         List<StoredObject> shown = view.show(largeObjects());
-        assertThat(asked).containsExactly(1);
+        assertThat(asked).containsExactly(2, 2);
         shown.forEach(each -> assertThat(each.at("apiVersion").asString()).isEqualTo("g/v2"));
-        assertThat(asked).containsExactly(1, 2, 2);
+        assertThat(asked).containsExactly(2, 2, 2, 2);
+    }
+
+    @Test
+    void anErrorInALaterPartFailsTheListBeforeItIsRead() {
+        failingCall = 2;
+        assertThatThrownBy(() -> view.show(largeObjects())).hasMessage("refused");
+    }
+
+    @Test
+    void aListFromEtcdIsConvertedOnceIfThereIsRoom() {
+        limitBytes = 3L * VersionView.BATCH_BYTES;
+        List<StoredObject> shown = view.show(new LazyItems(4, () -> largeObjects().iterator()));
+        shown.forEach(each -> assertThat(each.at("apiVersion").asString()).isEqualTo("g/v2"));
+        assertThat(asked).containsExactly(2, 2);
+    }
+
+    @Test
+    void aSelectorConvertsAnObjectOnceEvenIfItsCopyIsDropped() {
+        StoredObject large = largeObjects().getFirst();
+        for (int scan = 0; scan < 2; scan++) {
+            String value =
+                    view.field(large, "apiVersion", (each, path) -> each.at(path).asString());
+            assertThat(value).isEqualTo("g/v2");
+        }
+        assertThat(asked).containsExactly(1);
+    }
+
+    @Test
+    void aWatchSkipsPartsWithoutSelectedObjects() throws InterruptedException {
+        List<WatchEvent> burst = new ArrayList<>();
+        largeObjects()
+                .forEach(each -> burst.add(new WatchEvent.Change(WatchEvent.Type.ADDED, each)));
+        burst.add(new WatchEvent.Bookmark(7, true));
+        assertThat(view.show(watch(burst), _ -> false).next(Duration.ZERO))
+                .containsExactly(burst.getLast());
     }
 
     @Test
@@ -117,6 +158,7 @@ class VersionViewTest {
         assertThat(shown.ended()).isFalse();
         assertThat(shown.next(Duration.ZERO)).hasSize(2);
         assertThat(shown.ended()).isTrue();
+        assertThat(asked).containsExactly(2, 2);
     }
 
     @Test

@@ -55,7 +55,9 @@ public final class Selectors {
         if (storage.converts() && !own.isEverything()) {
             // Each version of a custom resource has its own fields.
             return new Selection(key, exact, filter(labels, FieldSelector.EVERYTHING))
-                    .afterConversion(fieldFilter(fields));
+                    .afterConversion(object ->
+                            fields.matches(
+                                    field -> storage.field(object, field, FieldLabels::value)));
         }
         Selection.Field node = exact ? null : node(fields.exactly(NODE));
         return new Selection(key, exact, filter(labels, fields), node);
