@@ -157,15 +157,21 @@ public final class EventRecorder implements AutoCloseable {
     /** Gives back the memory for a deleted object, after its waiting Events are written. */
     public void forget(KubeObject deleted) {
         ObjectNode regarding = reference(deleted, "");
-        // If the queue is full, the entries expire later.
-        var _ = enqueue(regarding, new Deletion(regarding));
+        // Deletions mustn't take the places of Events. Without one, the entries expire later.
+        if (queueFor(regarding).size() < limits.queueLength() / 2) {
+            var _ = enqueue(regarding, new Deletion(regarding));
+        }
+    }
+
+    private BlockingQueue<Item> queueFor(ObjectNode regarding) {
+        return writers.get(Math.floorMod(Trees.text(regarding, "name").hashCode(), writers.size()))
+                .queue;
     }
 
     private boolean enqueue(ObjectNode regarding, Item item) {
-        int hash = Trees.text(regarding, "name").hashCode();
         unwritten.begin();
         urgent.addAndGet(item.urgent() ? 1 : 0);
-        boolean taken = writers.get(Math.floorMod(hash, writers.size())).queue.offer(item);
+        boolean taken = queueFor(regarding).offer(item);
         if (!taken) {
             done(item);
         }
