@@ -21,7 +21,8 @@ final class HeapShrinker {
     private final Runnable collector;
     private long highest;
     private long atLastStep;
-    private long secondsSinceStep;
+    private long afterCleanUp;
+    private int secondsSinceStep;
     private int secondsUntilCompacted;
 
     HeapShrinker(Runnable collector) {
@@ -31,19 +32,24 @@ final class HeapShrinker {
     /** Must be called once a second, with the {@link Stored#weightBytes} of all objects. */
     void update(long weight) {
         highest = Math.max(highest, weight);
-        secondsSinceStep++;
-        if (weight <= atLastStep - STEP_BYTES) {
+        // Only a new low is a step, so objects that come and go don't prolong a clean-up.
+        if (!isMuchLess(weight, highest) || weight <= atLastStep - STEP_BYTES) {
             atLastStep = weight;
             secondsSinceStep = 0;
         }
-        atLastStep = Math.max(atLastStep, weight);
-        boolean halved = highest - weight >= Math.max(weight, LEAST_DELETED_BYTES);
-        if (halved && secondsSinceStep >= QUIET_SECONDS) {
+        if (++secondsSinceStep > QUIET_SECONDS) {
             highest = weight;
+            afterCleanUp = weight;
             secondsUntilCompacted = COMPACTED_SECONDS;
             collector.run();
+        } else if (isMuchLess(afterCleanUp, weight)) {
+            secondsUntilCompacted = 0;
         } else if (secondsUntilCompacted > 0 && --secondsUntilCompacted == 0) {
             collector.run();
         }
+    }
+
+    private static boolean isMuchLess(long weight, long than) {
+        return than - weight >= Math.max(weight, LEAST_DELETED_BYTES);
     }
 }

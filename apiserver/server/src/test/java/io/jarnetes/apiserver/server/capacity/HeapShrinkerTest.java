@@ -39,6 +39,21 @@ final class HeapShrinkerTest {
     }
 
     @Test
+    void objectsThatComeAndGoDoNotDelayIt() {
+        int all = collectionsIn(100, 30) + collectionsIn(290, -10);
+        for (int i = 0; i < 10; i++) {
+            all += collectionsIn(2, 5) + collectionsIn(2, -5);
+        }
+        assertThat(all).isOne();
+    }
+
+    @Test
+    void doesNotPauseAClusterThatWasFilledAgain() {
+        assertThat(collectionsIn(100, 30) + collectionsIn(290, -10) + collectionsIn(30, 0)).isOne();
+        assertThat(collectionsIn(100, 30) + collectionsIn(3600, 0)).isZero();
+    }
+
+    @Test
     void leavesALabAlone() {
         assertThat(collectionsIn(10, 10)).isZero();
         assertThat(collectionsIn(10, -10)).isZero();
