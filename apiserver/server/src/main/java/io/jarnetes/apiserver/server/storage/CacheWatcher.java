@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -49,7 +50,7 @@ final class CacheWatcher implements ObjectWatch {
     private long queued;
 
     private boolean ended;
-    private boolean alarmSet;
+    private @Nullable Future<?> alarm;
     private long alarmNanos;
 
     /**
@@ -236,20 +237,29 @@ final class CacheWatcher implements ObjectWatch {
      */
     private void awaitAtMost(long nanos) throws InterruptedException {
         long due = System.nanoTime() + nanos;
-        if (!alarmSet || due - alarmNanos < 0) {
-            alarmSet = true;
+        if (alarm == null || due - alarmNanos < 0) {
+            cancelAlarm();
             alarmNanos = due;
-            CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, Runnable::run)
-                    .execute(() -> ring(due));
+            CompletableFuture<Long> timer = new CompletableFuture<>();
+            var _ = timer.thenAccept(this::ring);
+            alarm = timer.completeOnTimeout(due, nanos, TimeUnit.NANOSECONDS);
         }
         arrived.await();
+    }
+
+    /** A pending timer would keep all caches of a stopped server in memory, beside the new ones. */
+    private void cancelAlarm() {
+        if (alarm != null) {
+            alarm.cancel(false);
+            alarm = null;
+        }
     }
 
     private void ring(long due) {
         lock.lock();
         try {
             if (alarmNanos == due) {
-                alarmSet = false;
+                alarm = null;
             }
             arrived.signal();
         } finally {
@@ -324,6 +334,7 @@ final class CacheWatcher implements ObjectWatch {
         try {
             ended = true;
             queue.clear();
+            cancelAlarm();
             arrived.signal();
         } finally {
             lock.unlock();

@@ -141,6 +141,7 @@ class FullClusterTest {
         }
         up = start(test, 256);
         up.awaitOutput("ready in ");
+        restoreInPlace();
         Set<String> kept = names(filler);
         assertThat(acknowledged).hasSizeGreaterThan(50).allMatch(kept::contains);
 
@@ -155,6 +156,16 @@ class FullClusterTest {
         awaitCleanUp(filler);
         assertThat(status()).doesNotContain(FULL);
         assertThat(up.runs()).isTrue();
+    }
+
+    /** The components start again in the same heap, so nothing may hold on to the stopped ones. */
+    private void restoreInPlace() throws IOException {
+        for (String verb : List.of("save", "restore")) {
+            try (Jar snapshot =
+                    Jar.start(dir, List.of("snapshot", verb, "full", "--data-dir=data"))) {
+                assertThat(snapshot.await(600)).as(snapshot.output()).isZero();
+            }
+        }
     }
 
     private Jar start(Case test, int heapMebibytes) throws IOException {
