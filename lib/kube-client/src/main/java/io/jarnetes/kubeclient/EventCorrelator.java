@@ -16,7 +16,8 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Decides which occurrences become new Events, as client-go's correlator does: equal ones increase
  * the count of an existing event; more than ten different messages of one reason within ten minutes
- * become one combined event; an object may have a burst of 25 events, then one every five minutes.
+ * become one combined event; an object may have a burst of 25 events of each type, then one every
+ * five minutes.
  *
  * <p>It keeps 64-bit fingerprints instead of texts, which would take more memory than the Pods that
  * they are about. A collision would only count two events as one.
@@ -103,9 +104,9 @@ final class EventCorrelator {
         };
     }
 
-    /** Whether the object may have another event, which then counts. */
-    synchronized boolean admit(ObjectNode regarding) {
-        Key object = Key.of(regarding);
+    /** Whether the object may have another event of this type, which then counts. */
+    synchronized boolean admit(ObjectNode regarding, String type) {
+        Key object = Key.of(regarding).with(type);
         long now = clock.millis();
         double tokens = buckets.getOrDefault(object, new Bucket(BURST, now)).tokensAt(now);
         boolean granted = tokens >= 1;

@@ -139,7 +139,7 @@ public final class EventRecorder implements AutoCloseable {
     public void record(
             ObjectNode regarding, String type, String reason, String action, String message) {
         // The many events of one busy ReplicaSet mustn't take the places of others in the queue.
-        if (!correlator.admit(regarding)) {
+        if (!correlator.admit(regarding, type)) {
             return;
         }
         if (!enqueue(

@@ -46,10 +46,11 @@ class EventCorrelatorTest {
     @Test
     void eventsBeyondABurstOf25AreDropped() {
         for (int i = 0; i < 25; i++) {
-            assertThat(correlator.admit(about("a"))).isTrue();
+            assertThat(correlator.admit(about("a"), "Normal")).isTrue();
         }
-        assertThat(correlator.admit(about("a"))).isFalse();
-        assertThat(correlator.admit(about("b"))).isTrue();
+        assertThat(correlator.admit(about("a"), "Normal")).isFalse();
+        assertThat(correlator.admit(about("b"), "Normal")).isTrue();
+        assertThat(correlator.admit(about("a"), "Warning")).isTrue();
     }
 
     @Test
