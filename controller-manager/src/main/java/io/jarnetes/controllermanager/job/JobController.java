@@ -73,7 +73,7 @@ public final class JobController implements Controller {
         this.control = new PodControl(client, events, writes);
         this.claims = new Claims(client, Resource.JOBS, Resource.PODS, List.of(JobPods.FINALIZER));
         this.keyed = new Keyed(context, "job", Tunable.JOB_SYNCS, this::reconcile).watch(jobs);
-        this.orphans = new Keyed(context, "job_orphan_pod", 1, this::orphan);
+        this.orphans = new Keyed(context, "job_orphan_pod", Tunable.JOB_SYNCS, this::orphan);
         this.owned = OwnedPods.follow(jobs, pods, keyed::addPaced);
         jobs.handle(new JobHandler());
         pods.handle(
