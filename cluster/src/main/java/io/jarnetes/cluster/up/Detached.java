@@ -5,6 +5,7 @@ import io.jarnetes.base.Heap;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.cluster.directory.DataDirectory;
+import io.jarnetes.cluster.directory.HeapFile;
 import io.jarnetes.cluster.directory.Logs;
 import io.jarnetes.cluster.directory.Policy;
 import io.jarnetes.cluster.text.CommandName;
@@ -163,7 +164,9 @@ public final class Detached {
                                     ERROR, process.exitValue(), DataDirectory.logs(dir));
                 }
                 if (process.exitValue() == OUT_OF_MEMORY) {
-                    String larger = Heap.setting(2 * Heap.ofThisProcess().sizeBytes());
+                    long before = HeapFile.read(dir).map(HeapFile::heapBytes).orElse(0L);
+                    long now = Heap.ofThisProcess().sizeBytes();
+                    String larger = Heap.setting(before > now ? before : 2 * now);
                     invocation
                             .err()
                             .println(
