@@ -225,8 +225,9 @@ class FullClusterTest {
     /** The writes push the earlier state out of the cache, so it is read from etcd. */
     private void rewriteAndReadHistory() throws IOException {
         Tools shell = shell();
+        shell.ok("kubectl label namespace full c=d");
         String version =
-                shell.ok("kubectl label namespace full c=d -o jsonpath={.metadata.resourceVersion}")
+                shell.ok("kubectl get namespace full -o jsonpath={.metadata.resourceVersion}")
                         .strip();
         shell.ok("kubectl -n full label configmaps --all a=b");
         shell.ok(
