@@ -146,9 +146,9 @@ public final class NamespaceController {
     }
 
     /**
-     * Returns whether there were any objects. While pages disappear completely, each comes from a
-     * new list: the server soon has to read a continued one from etcd's history. Once an object
-     * stays, the list is continued, so that the work remains linear.
+     * Returns whether there were any objects. After deleting a page we start a new list, because a
+     * continue token would soon make the server read etcd's history. If an object survives its
+     * deletion, we switch to the token, so that we don't list that object again and again.
      */
     private boolean deletePages(String path) {
         ListPage page = read(ListPage.firstAddress(path));

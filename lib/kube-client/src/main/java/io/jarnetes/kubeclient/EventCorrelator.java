@@ -81,7 +81,7 @@ final class EventCorrelator {
     private final Map<Key, Similar> similar = remembering();
     private final Map<Key, Bucket> buckets = remembering();
 
-    /** Fingerprints of deleted objects whose entries are still there. */
+    /** Fingerprints of deleted objects whose entries haven't been removed yet. */
     private final Set<Long> deleted = new HashSet<>();
 
     /**
@@ -133,8 +133,8 @@ final class EventCorrelator {
     }
 
     /**
-     * Drops all entries of an object and its parts. That looks at every entry, so among many
-     * entries it waits for more deletions.
+     * Drops all entries of an object and its parts. This scans all entries, so deletions are
+     * batched when the maps are large.
      */
     synchronized void forget(ObjectNode regarding) {
         deleted.add(Key.of(regarding).object());

@@ -28,7 +28,7 @@ record EventLimits(int writers, int queueLength, int remembered) {
      */
     private static final int MAX_REMEMBERED_V1 = 1 << 17;
 
-    /** About one Event for each Pod that fits. */
+    /** Roughly the heap that a Pod needs, so we can remember one Event per Pod. */
     private static final int HEAP_BYTES_PER_REMEMBERED = 24 << 10;
 
     static EventLimits of(EventRecorder.Style style, long heapBytes) {

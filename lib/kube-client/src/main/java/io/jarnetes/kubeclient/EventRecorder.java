@@ -157,7 +157,7 @@ public final class EventRecorder implements AutoCloseable {
     /** Gives back the memory for a deleted object, after its waiting Events are written. */
     public void forget(KubeObject deleted) {
         ObjectNode regarding = reference(deleted, "");
-        // Deletions mustn't take the places of Events. Without one, the entries expire later.
+        // Leave room in the queue for Events. If we skip this, the entries expire by themselves.
         if (queueFor(regarding).size() < limits.queueLength() / 2) {
             var _ = enqueue(regarding, new Deletion(regarding));
         }

@@ -15,7 +15,7 @@ final class HeapShrinker {
 
     private static final int QUIET_SECONDS = 20;
 
-    /** etcd keeps deleted keys until the second compaction, by default for ten minutes at most. */
+    /** With the default interval, etcd compacts deleted keys within ten minutes. */
     private static final int COMPACTED_SECONDS = 11 * 60;
 
     private final Runnable collector;

@@ -42,7 +42,7 @@ public final class ListForms {
         this(() -> limit);
     }
 
-    /** A limit that has fallen takes effect with the next new form. */
+    /** If the limit drops, the cache shrinks the next time an entry is added. */
     ListForms(LongSupplier limit) {
         this.limit = limit;
     }

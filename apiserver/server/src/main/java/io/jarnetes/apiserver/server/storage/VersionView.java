@@ -33,7 +33,7 @@ final class VersionView {
 
     private static final int HEAP_PART = 8;
 
-    /** The cache's part while half of the heap is in use. */
+    /** The cache gets a smaller share once the heap is half full. */
     private static final int CROWDED_HEAP_PART = 32;
 
     private final GroupVersionKind shown;

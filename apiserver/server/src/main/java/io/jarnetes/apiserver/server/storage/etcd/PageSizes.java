@@ -11,7 +11,7 @@ import java.util.List;
 public final class PageSizes {
     private static final int MAX_KEYS = 5_000;
 
-    /** The limit while a cache is loaded, when any of the next values may have a megabyte. */
+    /** The largest page for loading a cache. Sizes are unknown, so each value could be 1 MiB. */
     public static final long SCAN_KEYS = Heap.pageSize(8 << 20, MAX_KEYS);
 
     /** The first page is short, because the size of the objects isn't known yet. */
