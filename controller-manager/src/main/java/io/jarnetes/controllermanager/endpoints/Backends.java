@@ -61,9 +61,15 @@ final class Backends {
 
         /** Empty if the pod has no address of this family. */
         String address(String family) {
-            boolean six = family.equals("IPv6");
             List<String> all = pod.podIps().isEmpty() ? List.of(pod.podIp()) : pod.podIps();
-            return all.stream().filter(ip -> ip.contains(":") == six).findFirst().orElse("");
+            return all.stream().filter(ip -> family(ip).equals(family)).findFirst().orElse("");
+        }
+
+        /** The one address that Endpoints list for the pod; empty if there is none. */
+        String primaryAddress(Service service) {
+            return service.headless() && service.ipFamilies().isEmpty()
+                    ? pod.podIp()
+                    : address(families(service).getFirst());
         }
 
         /** Adds the fields that an address in Endpoints and an endpoint in a slice share. */
@@ -147,10 +153,20 @@ final class Backends {
         return last;
     }
 
-    /** The Service's address families, the primary one first. */
+    /**
+     * The Service's address families, the primary one first. A Service that was stored before
+     * Kubernetes 1.20 names none.
+     */
     static List<String> families(Service service) {
         List<String> families = service.ipFamilies();
-        return families.isEmpty() ? List.of("IPv4") : families;
+        if (!families.isEmpty()) {
+            return families;
+        }
+        return service.headless() ? List.of("IPv4", "IPv6") : List.of(family(service.clusterIp()));
+    }
+
+    private static String family(String address) {
+        return address.contains(":") ? "IPv6" : "IPv4";
     }
 
     /** The Service's labels, for its Endpoints and slices. kube-proxy skips the headless ones. */

@@ -47,11 +47,11 @@ record Subsets(ArrayNode tree, boolean truncated) {
 
     static Subsets of(Service service, List<Backends.Backend> backends) {
         Map<Backends.Port, Map<String, Entry>> byPort = new LinkedHashMap<>();
-        String family = Backends.families(service).getFirst();
         boolean portless = service.ports().isEmpty() && service.headless();
         for (Backends.Backend backend : backends) {
-            if (!backend.address(family).isEmpty() && (portless || !backend.ports().isEmpty())) {
-                ObjectNode address = Json.of("ip", backend.address(family));
+            String ip = backend.primaryAddress(service);
+            if (!ip.isEmpty() && (portless || !backend.ports().isEmpty())) {
+                ObjectNode address = Json.of("ip", ip);
                 backend.identify(service, address);
                 boolean ready = service.publishNotReadyAddresses() || backend.pod().ready();
                 add(byPort, backend.ports(), new Entry(address, ready));

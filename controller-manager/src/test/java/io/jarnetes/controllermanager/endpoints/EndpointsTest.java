@@ -13,6 +13,7 @@ import io.jarnetes.kubemodel.objects.networking.EndpointSlice;
 import io.jarnetes.kubemodel.objects.networking.Service;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -164,6 +165,20 @@ class EndpointsTest {
 
         assertThat(subsets(six, List.of(both, pods.get(1))).tree().findValuesAsString("ip"))
                 .containsExactly("fd00::2");
+    }
+
+    @Test
+    void withoutFamiliesTheClusterIpDecidesOrElseThePod() {
+        List<KubeObject> mixed = List.of(backend("a", "10.1.0.1", 80), backend("b", "fd00::2", 80));
+        Map.of(
+                        "10.0.0.7", List.of("10.1.0.1"),
+                        "fd00:1::7", List.of("fd00::2"),
+                        "None", List.of("10.1.0.1", "fd00::2"))
+                .forEach((ip, wanted) -> {
+                    String old = "{'spec': {'clusterIP': '%s', 'ipFamilies': null}}".formatted(ip);
+                    assertThat(subsets(with(service, old), mixed).tree().findValuesAsString("ip"))
+                            .isEqualTo(wanted);
+                });
     }
 
     @Test

@@ -35,10 +35,14 @@ public final class Service extends KubeObject {
         return text("spec", "type");
     }
 
+    /** Its address in the primary family; see {@link #headless}. */
+    public String clusterIp() {
+        return text("spec", "clusterIP");
+    }
+
     /** Whether it has no address of its own, so that clients get those of its pods. */
     public boolean headless() {
-        String address = text("spec", "clusterIP");
-        return address.equals("None") || address.isEmpty();
+        return clusterIp().equals("None") || clusterIp().isEmpty();
     }
 
     public List<ServicePort> ports() {
