@@ -55,10 +55,7 @@ final class ClaimGate {
     private boolean isUsable(PodResourceClaim wanted) {
         return claims == null
                 || claims.get(wanted.pod().namespace(), wanted.claimName())
-                        .filter(claim -> !claim.deleting())
-                        .filter(claim ->
-                                wanted.templateName().isEmpty()
-                                        || claim.controlledBy(wanted.pod().uid()))
+                        .filter(wanted::accepts)
                         .isPresent();
     }
 }

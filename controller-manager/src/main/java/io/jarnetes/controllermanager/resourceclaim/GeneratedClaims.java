@@ -8,7 +8,6 @@ import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
-import io.jarnetes.kubemodel.OwnerReference;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.parts.PodResourceClaim;
@@ -23,10 +22,9 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class GeneratedClaims {
 
-    private static final String ACCOUNT = "resource-claim-controller";
+    static final String ACCOUNT = "resource-claim-controller";
     private static final String NAME_IN_POD = "resource.kubernetes.io/pod-claim-name";
     private static final int MAX_PREFIX_LENGTH = 57;
-    private static final String BY_POD = "pod-uid";
 
     private final ApiClient client;
     private final EventRecorder events;
@@ -39,13 +37,7 @@ final class GeneratedClaims {
     GeneratedClaims(ControllerContext context, Informer claims, Informer templates) {
         this.client = context.client(ACCOUNT);
         this.events = context.events("resource_claim", ACCOUNT);
-        this.claims =
-                claims.index(
-                        BY_POD,
-                        claim ->
-                                Optional.ofNullable(claim.controller()).stream()
-                                        .map(OwnerReference::uid)
-                                        .toList());
+        this.claims = claims;
         this.templates = templates;
     }
 
@@ -58,9 +50,7 @@ final class GeneratedClaims {
             Optional<KubeObject> own =
                     claims.get(pod.namespace(), wanted.claimName())
                             .filter(claim -> claim.controlledBy(pod.uid()));
-            if (pod.finished()) {
-                own.filter(claim -> !claim.deleting()).ifPresent(this::delete);
-            } else if (own.isEmpty() && !pod.deleting()) {
+            if (own.isEmpty() && pod.active()) {
                 find(wanted)
                         .or(() -> create(wanted))
                         .map(KubeObject::name)
@@ -84,7 +74,8 @@ final class GeneratedClaims {
     }
 
     private Optional<KubeObject> find(PodResourceClaim wanted) {
-        return claims.byIndex(BY_POD, wanted.pod().uid()).stream()
+        return claims.byIndex(ResourceClaimController.BY_POD, wanted.pod().uid()).stream()
+                .filter(claim -> claim.controlledBy(wanted.pod().uid()))
                 .filter(claim -> claim.namespace().equals(wanted.pod().namespace()))
                 .filter(claim -> claim.annotation(NAME_IN_POD).equals(wanted.name()))
                 .findFirst()
@@ -154,15 +145,5 @@ final class GeneratedClaims {
         String end = claim.substring(0, claim.length() * MAX_PREFIX_LENGTH / whole.length());
         // In a name, a dot can't be followed by a hyphen.
         return (start + "-" + end).replace(".-", "-");
-    }
-
-    private void delete(KubeObject claim) {
-        try {
-            client.delete(Resource.RESOURCE_CLAIMS.path(claim), ApiClient.onlyUid(claim.uid()));
-        } catch (ApiException e) {
-            if (!e.notFound()) {
-                throw e;
-            }
-        }
     }
 }

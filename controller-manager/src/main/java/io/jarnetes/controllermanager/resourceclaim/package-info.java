@@ -1,6 +1,6 @@
 /**
- * Creates ResourceClaims from templates, and deletes them when their pod has ended. It neither
- * reserves nor deallocates claims. Claims and templates are watched only once a pod has a claim.
+ * Creates ResourceClaims from templates, and releases claims when their pods have ended. Allocating
+ * devices is left to a scheduler. Whole claims and templates are watched only once they are in use.
  *
  * <p>Threads: one worker.
  */

@@ -27,6 +27,11 @@ public record PodResourceClaim(KubeObject pod, JsonNode tree) {
         return status().isEmpty() || !claimName().isEmpty();
     }
 
+    /** Whether the pod may begin to use this claim. One from a template must be the pod's own. */
+    public boolean accepts(KubeObject claim) {
+        return !claim.deleting() && (templateName().isEmpty() || claim.controlledBy(pod.uid()));
+    }
+
     private JsonNode status() {
         for (JsonNode each : pod.at("status", "resourceClaimStatuses")) {
             if (Trees.text(each, "name").equals(name())) {
