@@ -1,6 +1,7 @@
 package io.jarnetes.scheduler;
 
 import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.LabelSelector;
 import io.jarnetes.kubemodel.objects.workloads.PodDisruptionBudget;
 import io.jarnetes.scheduler.framework.NodeInfo;
 import io.jarnetes.scheduler.framework.PodInfo;
@@ -190,7 +191,8 @@ final class Cache {
                             namespacesNow(),
                             storage,
                             List.copyOf(budgets.values()),
-                            Map.of());
+                            Map.of(),
+                            LabelSelector.EVERYTHING);
             snapshot = current;
         }
         return current;

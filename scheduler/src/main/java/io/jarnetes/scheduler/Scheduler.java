@@ -166,6 +166,7 @@ public final class Scheduler extends RunningComponent {
                             client,
                             informers.of(Resource.PODS),
                             new ClaimGate(informers, queue),
+                            new Siblings(informers),
                             cache,
                             queue,
                             nominator,

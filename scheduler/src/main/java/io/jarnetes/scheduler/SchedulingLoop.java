@@ -9,6 +9,7 @@ import io.jarnetes.kubeclient.StoppedException;
 import io.jarnetes.kubeclient.Tasks;
 import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.LabelSelector;
 import io.jarnetes.scheduler.framework.Diagnosis;
 import io.jarnetes.scheduler.framework.NodeInfo;
 import io.jarnetes.scheduler.framework.PodInfo;
@@ -49,6 +50,7 @@ final class SchedulingLoop implements Runnable {
     private final PodStatus status;
     private final Informer pods;
     private final ClaimGate claims;
+    private final Siblings siblings;
     private final Cache cache;
     private final SchedulingQueue queue;
     private final Nominator nominator;
@@ -64,6 +66,7 @@ final class SchedulingLoop implements Runnable {
             ApiClient client,
             Informer pods,
             ClaimGate claims,
+            Siblings siblings,
             Cache cache,
             SchedulingQueue queue,
             Nominator nominator,
@@ -81,6 +84,7 @@ final class SchedulingLoop implements Runnable {
         this.status = new PodStatus(client, pods, events, clock, log);
         this.pods = pods;
         this.claims = claims;
+        this.siblings = siblings;
         this.cache = cache;
         this.queue = queue;
         this.nominator = nominator;
@@ -130,7 +134,9 @@ final class SchedulingLoop implements Runnable {
             queue.failed(queued.refused(ClaimGate.PLUGIN), false);
             return;
         }
-        Snapshot cluster = cache.snapshot().withNominated(nominator.byNode());
+        // This may wait for a first list, so it comes before the snapshot.
+        LabelSelector spread = siblings.of(pod.pod());
+        Snapshot cluster = cache.snapshot().withNominated(nominator.byNode()).withSiblings(spread);
         int nodes = cluster.nodes().size();
         if (nodes == 0) {
             refuse(queued, Set.of(), NO_NODES, "");

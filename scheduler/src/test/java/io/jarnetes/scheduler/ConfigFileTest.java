@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.jarnetes.kubeclient.TestObjects;
 import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.LabelSelector;
 import io.jarnetes.scheduler.framework.NodeInfo;
 import io.jarnetes.scheduler.framework.PodInfo;
 import io.jarnetes.scheduler.framework.Snapshot;
@@ -135,7 +136,8 @@ class ConfigFileTest {
                         .getFirst()
                         .place(
                                 pod,
-                                new Snapshot(List.of(nodes), Map.of()),
+                                new Snapshot(List.of(nodes), Map.of())
+                                        .withSiblings(LabelSelector.EVERYTHING.and(pod.labels())),
                                 0,
                                 new SplittableRandom(1))
                         .node();
@@ -184,11 +186,9 @@ class ConfigFileTest {
 
     @Test
     void defaultSpreadConstraintsApplyToPodsWithoutAny() throws IOException {
-        String owned =
-                "{'metadata': {'ownerReferences': [{'apiVersion': 'apps/v1', 'kind': 'ReplicaSet',"
-                        + " 'name': 'r', 'uid': 'r', 'controller': true}]}}";
-        PodInfo there = PodInfo.of(TestObjects.with(TestObjects.pod("there"), owned));
-        PodInfo pod = PodInfo.of(TestObjects.with(asking("cpu", "1").pod(), owned));
+        String web = "{'metadata': {'labels': {'app': 'web'}}}";
+        PodInfo there = PodInfo.of(TestObjects.with(TestObjects.pod("there"), web));
+        PodInfo pod = PodInfo.of(TestObjects.with(asking("cpu", "1").pod(), web));
         String hard =
                 "{name: PodTopologySpread, args: {defaultingType: List, defaultConstraints:"
                         + " [{topologyKey: zone, maxSkew: 1, whenUnsatisfiable: DoNotSchedule}]}}";

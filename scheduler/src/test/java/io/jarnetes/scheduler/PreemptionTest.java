@@ -6,6 +6,7 @@ import static io.jarnetes.kubeclient.TestObjects.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.LabelSelector;
 import io.jarnetes.kubemodel.objects.workloads.PodDisruptionBudget;
 import io.jarnetes.scheduler.framework.NodeInfo;
 import io.jarnetes.scheduler.framework.PodInfo;
@@ -115,7 +116,8 @@ class PreemptionTest {
                         Map.of(),
                         Volumes.NONE,
                         PodDisruptionBudget.all(budgets),
-                        Map.of());
+                        Map.of(),
+                        LabelSelector.EVERYTHING);
         Profile.Placement placement = profile.place(pod, cluster, 0, new SplittableRandom(1));
         return Preemption.find(pod, profile, cluster, placement.diagnosis());
     }

@@ -34,7 +34,7 @@ public record LabelSelector(List<Requirement> requirements, boolean nothing) {
         if (!selector.isObject()) {
             return NOTHING;
         }
-        List<Requirement> all = ofMap(selector.path("matchLabels"));
+        List<Requirement> all = ofMap(Trees.map(selector, "matchLabels"));
         for (JsonNode expression : selector.path("matchExpressions")) {
             Requirement requirement = Requirement.of(expression);
             if (requirement == null || requirement.operator().comparesNumbers()) {
@@ -47,14 +47,20 @@ public record LabelSelector(List<Requirement> requirements, boolean nothing) {
 
     /** A map of labels, as Services and nodeSelector have it; an empty one selects everything. */
     public static LabelSelector ofLabels(JsonNode labels) {
-        return new LabelSelector(ofMap(labels));
+        return new LabelSelector(ofMap(Trees.map(labels)));
     }
 
-    private static List<Requirement> ofMap(JsonNode labels) {
+    /** Selects what this selector does, but only if it has these labels too. */
+    public LabelSelector and(Map<String, String> labels) {
+        List<Requirement> all = ofMap(labels);
+        all.addAll(requirements);
+        return new LabelSelector(all, nothing);
+    }
+
+    private static List<Requirement> ofMap(Map<String, String> labels) {
         List<Requirement> all = new ArrayList<>();
-        Trees.map(labels)
-                .forEach((key, value) ->
-                        all.add(new Requirement(key, Requirement.Operator.EQUALS, List.of(value))));
+        labels.forEach((key, value) ->
+                all.add(new Requirement(key, Requirement.Operator.EQUALS, List.of(value))));
         return all;
     }
 

@@ -6,7 +6,6 @@ import io.jarnetes.kubemodel.Taint;
 import io.jarnetes.kubemodel.objects.Node;
 import io.jarnetes.kubemodel.parts.NodeImage;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +15,6 @@ import java.util.Map;
  *
  * @param cordoned whether spec.unschedulable is set
  * @param withAffinity its pods that have affinity terms about other pods
- * @param byController how many of its pods each controller has, by UID, without terminating ones
  * @param requested the sum of its pods' requests
  * @param assumed the same sum of {@link PodInfo#assumed}
  * @param images sizes in bytes by image name
@@ -30,22 +28,17 @@ public record NodeInfo(
         Map<String, Long> images,
         PodList pods,
         PodList withAffinity,
-        Map<String, Integer> byController,
         Resources requested,
         Resources assumed) {
 
     public static NodeInfo of(KubeObject object, List<PodInfo> pods) {
         Node node = new Node(object);
         List<PodInfo> choosy = new ArrayList<>();
-        Map<String, Integer> siblings = new HashMap<>();
         Resources requested = Resources.NONE;
         Resources assumed = Resources.NONE;
         for (PodInfo pod : pods) {
             if (!pod.affinity().isEmpty()) {
                 choosy.add(pod);
-            }
-            if (isSibling(pod)) {
-                siblings.merge(pod.controller(), 1, Integer::sum);
             }
             requested = requested.plus(pod.requests());
             assumed = assumed.plus(pod.assumed());
@@ -59,14 +52,8 @@ public record NodeInfo(
                 images(node),
                 PodList.copyOf(pods),
                 PodList.copyOf(choosy),
-                Map.copyOf(siblings),
                 requested,
                 assumed);
-    }
-
-    /** Whether the pod counts for its controller. */
-    private static boolean isSibling(PodInfo pod) {
-        return !pod.controller().isEmpty() && !pod.leaving();
     }
 
     private static Map<String, Long> images(Node node) {
@@ -92,7 +79,6 @@ public record NodeInfo(
                 images,
                 pods.plus(pod),
                 pod.affinity().isEmpty() ? withAffinity : withAffinity.plus(pod),
-                siblings(pod, 1),
                 requested.plus(pod.requests()),
                 assumed.plus(pod.assumed()));
     }
@@ -110,21 +96,8 @@ public record NodeInfo(
                 images,
                 pods.minus(pod),
                 pod.affinity().isEmpty() ? withAffinity : withAffinity.minus(pod),
-                siblings(pod, -1),
                 requested.minus(pod.requests()),
                 assumed.minus(pod.assumed()));
-    }
-
-    private Map<String, Integer> siblings(PodInfo pod, int change) {
-        if (!isSibling(pod)) {
-            return byController;
-        }
-        Map<String, Integer> siblings = new HashMap<>(byController);
-        siblings.merge(
-                pod.controller(),
-                change,
-                (before, more) -> before + more == 0 ? null : before + more);
-        return Collections.unmodifiableMap(siblings);
     }
 
     public String name() {

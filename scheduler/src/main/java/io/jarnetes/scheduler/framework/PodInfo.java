@@ -2,7 +2,6 @@ package io.jarnetes.scheduler.framework;
 
 import io.jarnetes.kubemodel.HostPort;
 import io.jarnetes.kubemodel.KubeObject;
-import io.jarnetes.kubemodel.OwnerReference;
 import io.jarnetes.kubemodel.Toleration;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.parts.PodVolume;
@@ -18,7 +17,6 @@ import java.util.Map;
  * @param ports the host ports that it needs
  * @param mounts the claims that it mounts
  * @param affinity its affinity and anti-affinity to other pods
- * @param controller the UID of its controller; empty for none
  * @param leaving whether it is being deleted
  * @param priority spec.priority
  */
@@ -32,7 +30,6 @@ public record PodInfo(
         List<Toleration> tolerations,
         Map<String, String> labels,
         PodTerm.Affinity affinity,
-        String controller,
         boolean leaving,
         int priority) {
 
@@ -45,7 +42,6 @@ public record PodInfo(
 
     public static PodInfo of(KubeObject object) {
         Pod pod = new Pod(object);
-        OwnerReference controller = pod.controller();
         PodRequests requests = new PodRequests(pod);
         return new PodInfo(
                 pod,
@@ -57,7 +53,6 @@ public record PodInfo(
                 List.copyOf(pod.tolerations()),
                 Map.copyOf(pod.labels()),
                 PodTerm.Affinity.of(pod),
-                controller == null ? "" : controller.uid(),
                 pod.deleting(),
                 pod.priority());
     }

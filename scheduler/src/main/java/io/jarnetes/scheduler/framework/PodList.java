@@ -19,6 +19,7 @@ public final class PodList extends AbstractList<PodInfo> implements RandomAccess
     private final PodInfo[] pods;
     private volatile @Nullable Map<String, List<PodInfo>> byNamespace;
     private volatile @Nullable Map<String, List<PodInfo>> byAffinityScope;
+    private volatile @Nullable LabelCounts labelCounts;
     private volatile @Nullable Integer lowestPriority;
 
     private PodList(PodInfo[] pods) {
@@ -68,6 +69,16 @@ public final class PodList extends AbstractList<PodInfo> implements RandomAccess
             byNamespace = index;
         }
         return index.getOrDefault(namespace, List.of());
+    }
+
+    /** How many of the pods match, and aren't being deleted. */
+    public int count(LabelCounts.Query query) {
+        LabelCounts counts = labelCounts;
+        if (counts == null) {
+            counts = new LabelCounts(this);
+            labelCounts = counts;
+        }
+        return counts.count(query);
     }
 
     /** The pods whose affinity terms may select a pod in this namespace. */

@@ -1,5 +1,6 @@
 package io.jarnetes.scheduler.framework;
 
+import io.jarnetes.kubemodel.LabelSelector;
 import io.jarnetes.kubemodel.objects.workloads.PodDisruptionBudget;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,13 +13,16 @@ import java.util.Map;
  * @param namespaceLabels labels of all namespaces, for pod affinity across them
  * @param budgets all PodDisruptionBudgets, for preemption
  * @param nominated waiting pods that have a node reserved for them, by the node's name
+ * @param siblings selects the pods from which the pod of this cycle is spread by default; if it is
+ *     empty, the pod isn't spread
  */
 public record Snapshot(
         List<NodeInfo> nodes,
         Map<String, Map<String, String>> namespaceLabels,
         Volumes volumes,
         List<PodDisruptionBudget> budgets,
-        Map<String, List<PodInfo>> nominated) {
+        Map<String, List<PodInfo>> nominated,
+        LabelSelector siblings) {
 
     public Snapshot {
         nodes = List.copyOf(nodes);
@@ -28,19 +32,24 @@ public record Snapshot(
 
     /** A cluster without volumes, budgets and nominations. */
     public Snapshot(List<NodeInfo> nodes, Map<String, Map<String, String>> namespaceLabels) {
-        this(nodes, namespaceLabels, Volumes.NONE, List.of(), Map.of());
+        this(nodes, namespaceLabels, Volumes.NONE, List.of(), Map.of(), LabelSelector.EVERYTHING);
     }
 
     /** The same cluster with one node replaced. */
     public Snapshot with(NodeInfo changed) {
         List<NodeInfo> now = new ArrayList<>(nodes);
         now.replaceAll(node -> node.name().equals(changed.name()) ? changed : node);
-        return new Snapshot(now, namespaceLabels, volumes, budgets, nominated);
+        return new Snapshot(now, namespaceLabels, volumes, budgets, nominated, siblings);
     }
 
     /** The same cluster with these nominations. */
     public Snapshot withNominated(Map<String, List<PodInfo>> now) {
-        return new Snapshot(nodes, namespaceLabels, volumes, budgets, now);
+        return new Snapshot(nodes, namespaceLabels, volumes, budgets, now, siblings);
+    }
+
+    /** The same cluster for a pod with these siblings. */
+    public Snapshot withSiblings(LabelSelector now) {
+        return new Snapshot(nodes, namespaceLabels, volumes, budgets, nominated, now);
     }
 
     /**

@@ -2,17 +2,16 @@ package io.jarnetes.scheduler.plugins;
 
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.LabelSelector;
-import io.jarnetes.kubemodel.OwnerReference;
 import io.jarnetes.kubemodel.Taint;
 import io.jarnetes.kubemodel.Toleration;
 import io.jarnetes.kubemodel.parts.TopologySpreadConstraint;
 import io.jarnetes.scheduler.framework.FilterPlugin;
+import io.jarnetes.scheduler.framework.LabelCounts;
 import io.jarnetes.scheduler.framework.NodeInfo;
 import io.jarnetes.scheduler.framework.PodInfo;
 import io.jarnetes.scheduler.framework.ScorePlugin;
 import io.jarnetes.scheduler.framework.Snapshot;
 import io.jarnetes.scheduler.framework.Verdict;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * spec.topologySpreadConstraints. Pods without any get soft default constraints: upstream's, which
- * spread the pods of one controller over hosts (skew 3) and zones (skew 5), or those of the
+ * spread {@link Snapshot#siblings} over hosts (skew 3) and zones (skew 5), or those of the
  * configuration.
  */
 record PodTopologySpread(PluginArguments.Spread defaults) implements FilterPlugin, ScorePlugin {
@@ -34,12 +33,6 @@ record PodTopologySpread(PluginArguments.Spread defaults) implements FilterPlugi
     private static final String ZONE = "topology.kubernetes.io/zone";
     private static final String NOT_MATCHED =
             "node(s) didn't match pod topology spread constraints";
-
-    /**
-     * The controllers whose pods get default constraints: upstream finds no selector for others.
-     */
-    private static final Set<String> SPREAD_BY_DEFAULT =
-            Set.of("ReplicationController", "ReplicaSet", "StatefulSet");
 
     private static final List<TopologySpreadConstraint> SYSTEM_DEFAULTS =
             List.of(soft(HOSTNAME, 3), soft(ZONE, 5));
@@ -68,38 +61,26 @@ record PodTopologySpread(PluginArguments.Spread defaults) implements FilterPlugi
     }
 
     private static List<Constraint> constraints(PodInfo pod, String when) {
-        List<Constraint> all = new ArrayList<>();
-        for (TopologySpreadConstraint one : pod.pod().topologySpreadConstraints()) {
-            if (one.whenUnsatisfiable().equals(when)) {
-                all.add(constraint(pod, one));
-            }
-        }
-        return all;
+        return pod.pod().topologySpreadConstraints().stream()
+                .filter(one -> one.whenUnsatisfiable().equals(when))
+                .map(one -> constraint(pod, one, selector(pod, one)))
+                .toList();
     }
 
-    private static Constraint constraint(PodInfo pod, TopologySpreadConstraint spec) {
-        LabelSelector selector = spec.selector();
-        List<String> keys = spec.matchLabelKeys();
-        Predicate<PodInfo> counted =
-                other ->
-                        !other.leaving()
-                                && selector.matches(other.labels())
-                                && sameLabels(pod, other, keys);
-        // An empty selector matches the pod itself, but upstream counts no others for it.
-        boolean empty =
-                selector.isEverything() && keys.stream().noneMatch(pod.labels()::containsKey);
-        return constraint(
-                pod,
-                spec,
-                counted.test(pod),
-                node -> empty ? 0 : count(counted, node.pods().in(pod.namespace())));
+    /** The constraint's selector, with the pod's own values for matchLabelKeys. */
+    private static LabelSelector selector(PodInfo pod, TopologySpreadConstraint spec) {
+        Map<String, String> same = new HashMap<>(pod.labels());
+        same.keySet().retainAll(spec.matchLabelKeys());
+        return spec.selector().and(same);
     }
 
     private static Constraint constraint(
-            PodInfo pod,
-            TopologySpreadConstraint spec,
-            boolean selfMatch,
-            ToIntFunction<NodeInfo> count) {
+            PodInfo pod, TopologySpreadConstraint spec, LabelSelector selector) {
+        boolean selfMatch = selector.matches(pod.labels());
+        LabelCounts.Query query = LabelCounts.Query.of(pod.namespace(), selector);
+        // An empty selector matches the pod itself, but upstream counts no others for it.
+        ToIntFunction<NodeInfo> count =
+                selector.isEverything() ? _ -> 0 : node -> node.pods().count(query);
         boolean honorTaints = spec.honorsTaints();
         NodeFilter affinity = spec.ignoresAffinity() ? null : NodeAffinity.ofPod(pod);
         Predicate<NodeInfo> eligible =
@@ -108,16 +89,6 @@ record PodTopologySpread(PluginArguments.Spread defaults) implements FilterPlugi
                                 && (!honorTaints || tolerated(pod, node));
         return new Constraint(
                 spec.topologyKey(), spec.maxSkew(), spec.minDomains(), selfMatch, count, eligible);
-    }
-
-    private static boolean sameLabels(PodInfo pod, PodInfo other, List<String> keys) {
-        for (String key : keys) {
-            String value = pod.labels().get(key);
-            if (value != null && !value.equals(other.labels().get(key))) {
-                return false;
-            }
-        }
-        return true;
     }
 
     private static boolean tolerated(PodInfo pod, NodeInfo node) {
@@ -146,24 +117,14 @@ record PodTopologySpread(PluginArguments.Spread defaults) implements FilterPlugi
         return counts;
     }
 
-    private static int count(Predicate<PodInfo> counted, List<PodInfo> pods) {
-        int count = 0;
-        for (PodInfo pod : pods) {
-            if (counted.test(pod)) {
-                count++;
-            }
-        }
-        return count;
-    }
-
     @Override
     public boolean dependsOn(PodInfo pod, List<PodInfo> others, Snapshot cluster) {
-        return !applicable(pod, "DoNotSchedule").isEmpty();
+        return !applicable(pod, "DoNotSchedule", cluster).isEmpty();
     }
 
     @Override
     public @Nullable NodeFilter prepare(PodInfo pod, Snapshot cluster) {
-        List<Constraint> hard = applicable(pod, "DoNotSchedule");
+        List<Constraint> hard = applicable(pod, "DoNotSchedule", cluster);
         if (hard.isEmpty()) {
             return null;
         }
@@ -198,7 +159,7 @@ record PodTopologySpread(PluginArguments.Spread defaults) implements FilterPlugi
 
     @Override
     public long @Nullable [] score(PodInfo pod, List<NodeInfo> nodes, Snapshot cluster) {
-        List<Constraint> soft = applicable(pod, "ScheduleAnyway");
+        List<Constraint> soft = applicable(pod, "ScheduleAnyway", cluster);
         boolean lenient = defaults.system() && !constrained(pod);
         if (soft.isEmpty()) {
             return null;
@@ -294,21 +255,17 @@ record PodTopologySpread(PluginArguments.Spread defaults) implements FilterPlugi
     }
 
     /** The pod's own constraints, or the default ones if it has none. */
-    private List<Constraint> applicable(PodInfo pod, String when) {
-        return constrained(pod) ? constraints(pod, when) : defaultConstraints(pod, when);
-    }
-
-    private List<Constraint> defaultConstraints(PodInfo pod, String when) {
-        OwnerReference controller = pod.pod().controller();
-        if (controller == null || !SPREAD_BY_DEFAULT.contains(controller.kind())) {
+    private List<Constraint> applicable(PodInfo pod, String when, Snapshot cluster) {
+        if (constrained(pod)) {
+            return constraints(pod, when);
+        }
+        if (cluster.siblings().isEverything()) {
             return List.of();
         }
-        ToIntFunction<NodeInfo> siblings =
-                node -> node.byController().getOrDefault(controller.uid(), 0);
         return (defaults.system() ? SYSTEM_DEFAULTS : defaults.constraints())
                 .stream()
                         .filter(one -> one.whenUnsatisfiable().equals(when))
-                        .map(one -> constraint(pod, one, true, siblings))
+                        .map(one -> constraint(pod, one, cluster.siblings()))
                         .toList();
     }
 

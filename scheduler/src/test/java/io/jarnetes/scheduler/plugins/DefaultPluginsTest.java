@@ -179,16 +179,6 @@ class DefaultPluginsTest {
         assertThat(cluster.fitting(spread)).containsExactly("n2");
     }
 
-    @Test
-    void podsOfAControllerAreSpreadByDefault() {
-        String owned =
-                "{'metadata': {'ownerReferences': [{'kind': 'ReplicaSet', 'uid': 'rs',"
-                        + " 'controller': true}]}}";
-        cluster.pod("a", "n1", owned).pod("b", "n1", owned).pod("other", "n2", "{}");
-        cluster.pod("another", "n2", "{}");
-        assertThat(cluster.placed(owned)).isEqualTo("n2");
-    }
-
     private static String podAffinity(String kind) {
         return ("{'metadata': {'labels': {'app': 'other'}}, 'spec': {'affinity': {'%s':"
                         + " {'requiredDuringSchedulingIgnoredDuringExecution': [{'topologyKey':"

@@ -5,6 +5,7 @@ import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.TestObjects;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.LabelSelector;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.scheduler.framework.FilterPlugin;
 import io.jarnetes.scheduler.framework.NodeInfo;
@@ -33,6 +34,7 @@ import tools.jackson.databind.node.ObjectNode;
  *   <li>{@code nominated p a {object}}: adds a waiting pod with a node reserved for it
  *   <li>{@code claim c {object}}, {@code volume v {object}}, {@code class k {object}}: add these,
  *       as do {@code driver}, {@code csinode}, {@code capacity} and {@code attachment}
+ *   <li>{@code siblings {selector}}: sets the pods from which the next pods are spread by default
  *   <li>{@code filter {object}}: prints each filter's verdict of each node for this pod
  *   <li>{@code score Plugin {object}}: prints the plugin's score of each node
  *   <li>{@code place {object}}: prints the chosen node, or the message of the event
@@ -44,6 +46,7 @@ final class PlacementTranscript implements Transcripts.Interpreter {
     private final Map<String, Map<String, String>> namespaces = new LinkedHashMap<>();
     private final Map<String, List<PodInfo>> nominated = new LinkedHashMap<>();
     private final Map<Resource, Map<String, KubeObject>> storage = new LinkedHashMap<>();
+    private LabelSelector siblings = LabelSelector.EVERYTHING;
 
     @Override
     public List<String> run(String line) {
@@ -55,9 +58,11 @@ final class PlacementTranscript implements Transcripts.Interpreter {
                 namespaces.clear();
                 nominated.clear();
                 storage.clear();
+                siblings = LabelSelector.EVERYTHING;
                 namespaces.put("ns", Map.of());
             }
             case "namespace" -> namespaces.put(name, Trees.map(command.body()));
+            case "siblings" -> siblings = LabelSelector.of(command.body());
             case "node" -> node(name, command.body());
             case "pod" ->
                     nodes.computeIfPresent(
@@ -93,7 +98,8 @@ final class PlacementTranscript implements Transcripts.Interpreter {
                 namespaces,
                 new Volumes(storage),
                 List.of(),
-                nominated);
+                nominated,
+                siblings);
     }
 
     private static final String CLAIM =

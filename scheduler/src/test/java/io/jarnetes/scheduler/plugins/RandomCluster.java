@@ -2,6 +2,8 @@ package io.jarnetes.scheduler.plugins;
 
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.LabelSelector;
+import io.jarnetes.kubemodel.Requirement;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.scheduler.framework.NodeInfo;
 import io.jarnetes.scheduler.framework.PodInfo;
@@ -46,7 +48,14 @@ final class RandomCluster {
             }
             nodes.add(NodeInfo.of(node("n" + i), pods));
         }
-        return new Snapshot(nodes, Map.of("ns", Map.of("team", "a"), "other", Map.of("team", "b")));
+        return new Snapshot(nodes, Map.of("ns", Map.of("team", "a"), "other", Map.of("team", "b")))
+                .withSiblings(chance(60) ? siblings() : LabelSelector.EVERYTHING);
+    }
+
+    private LabelSelector siblings() {
+        Requirement tier = new Requirement("tier", Requirement.Operator.NOT_IN, List.of("x"));
+        return new LabelSelector(chance(30) ? List.of(tier) : List.of())
+                .and(Map.of("app", pick("web", "db")));
     }
 
     private KubeObject node(String name) {
@@ -126,19 +135,6 @@ final class RandomCluster {
                         labels);
         if (chance(10)) {
             metadata.put("deletionTimestamp", "2026-01-01T00:00:00Z");
-        }
-        if (chance(40)) {
-            metadata.set(
-                    "ownerReferences",
-                    Trees.array()
-                            .add(
-                                    Json.of(
-                                            "kind",
-                                            "ReplicaSet",
-                                            "uid",
-                                            pick("r1", "r2"),
-                                            "controller",
-                                            true)));
         }
         ObjectNode spec = Json.of("containers", List.of(container()));
         if (chance(20)) {

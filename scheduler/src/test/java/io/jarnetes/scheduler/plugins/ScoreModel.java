@@ -1,6 +1,5 @@
 package io.jarnetes.scheduler.plugins;
 
-import io.jarnetes.kubemodel.OwnerReference;
 import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.scheduler.framework.NodeInfo;
@@ -142,7 +141,7 @@ final class ScoreModel {
                                 Trees.integer(one, 1, "maxSkew")));
             }
         }
-        if (own.isEmpty() && pod.pod().controller() != null) {
+        if (own.isEmpty() && !cluster.siblings().isEverything()) {
             wishes.add(new Wish(Trees.object(), "kubernetes.io/hostname", 3));
             wishes.add(new Wish(Trees.object(), "topology.kubernetes.io/zone", 5));
         }
@@ -174,12 +173,13 @@ final class ScoreModel {
     }
 
     private long counted(Wish wish, NodeInfo node) {
-        OwnerReference controller = pod.pod().controller();
         FilterModel model = new FilterModel(pod, cluster);
         return node.pods().stream()
                 .filter(one ->
-                        wish.constraint().isEmpty() && controller != null
-                                ? !one.pod().deleting() && one.pod().controlledBy(controller.uid())
+                        wish.constraint().isEmpty()
+                                ? !one.pod().deleting()
+                                        && one.namespace().equals(pod.namespace())
+                                        && cluster.siblings().matches(one.pod())
                                 : model.counted(wish.constraint(), one))
                 .count();
     }
