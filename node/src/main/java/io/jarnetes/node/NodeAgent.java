@@ -50,6 +50,7 @@ final class NodeAgent implements AutoCloseable {
     private final EventRecorder events;
     private final NodeAddresses addresses;
     private final NodeStatus nodeStatus;
+    private final Informer self;
     private final Informer pods;
     private final PodAdmission admission;
     private final NodeLogs logs;
@@ -113,6 +114,15 @@ final class NodeAgent implements AutoCloseable {
                         time,
                         tasks,
                         this.log);
+        this.self =
+                new Informer(
+                        client,
+                        Resource.NODES,
+                        Resource.NODES.path(),
+                        "fieldSelector=metadata.name%3D" + node.name(),
+                        commons.parts(),
+                        log,
+                        supervisor);
         this.pods =
                 new Informer(
                         client,
@@ -174,6 +184,7 @@ final class NodeAgent implements AutoCloseable {
             pods.handle(new PodHandler());
             pods.start();
             loop.start();
+            self.handle(Informer.Handler.of(nodeStatus::seen)).start();
             if (mirrors != null) {
                 loop.add(MIRRORS);
             }
@@ -185,6 +196,7 @@ final class NodeAgent implements AutoCloseable {
             // These may have been started after the node was closed.
             loop.close();
             pods.close();
+            self.close();
         }
     }
 
@@ -376,6 +388,7 @@ final class NodeAgent implements AutoCloseable {
         thread.interrupt();
         loop.close();
         pods.close();
+        self.close();
     }
 
     @Override

@@ -63,7 +63,7 @@ final class NodeObject {
                 "allocatable",
                 allocatable(),
                 "capacity",
-                resources("4", "8010Mi", "101430Mi"),
+                capacity(),
                 "conditions",
                 conditions(now, now),
                 "daemonEndpoints",
@@ -74,7 +74,12 @@ final class NodeObject {
                 info(name, version));
     }
 
-    /** The resources that the node has for pods. */
+    /** The resources of the simulated machine. */
+    static ObjectNode capacity() {
+        return resources("4", "8010Mi", "101430Mi");
+    }
+
+    /** The part of the machine's resources that is for pods. */
     static ObjectNode allocatable() {
         return resources("3920m", "7910Mi", "93492209510");
     }

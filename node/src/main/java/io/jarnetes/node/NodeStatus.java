@@ -8,17 +8,20 @@ import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.Tasks;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.objects.Node;
 import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Reports a node's status: every five minutes, and as soon as the node is back after a silence in
- * which it was declared dead. The node's thread writes; {@link #heard} is for any thread.
+ * Reports a node's status: every five minutes, as soon as somebody has changed its resources, and
+ * as soon as the node is back after a silence in which it was declared dead. The node's thread
+ * writes; {@link #heard} and {@link #seen} are for any thread.
  */
 final class NodeStatus {
 
@@ -43,6 +46,9 @@ final class NodeStatus {
     private final Semaphore wanted = new Semaphore(0);
     private final AtomicInteger checks = new AtomicInteger();
     private volatile Instant reportedAt;
+
+    /** Whether the Node needed corrections when it was last seen. */
+    private volatile boolean outdated;
 
     /** By the wall clock: only that shows how long the machine was suspended. */
     private volatile Instant heardAt;
@@ -83,10 +89,22 @@ final class NodeStatus {
             checks.set(CHECKS_AFTER_SILENCE);
         }
         heardAt = now;
-        if (checks.get() > 0 || due()) {
-            tasks.begin();
-            wanted.release();
+        if (checks.get() > 0 || outdated || due()) {
+            wake();
         }
+    }
+
+    /** Notes a new state of the Node. Never blocks. */
+    void seen(KubeObject node) {
+        outdated = !NodeResources.corrections(new Node(node), false).isEmpty();
+        if (outdated) {
+            wake();
+        }
+    }
+
+    private void wake() {
+        tasks.begin();
+        wanted.release();
     }
 
     private boolean due() {
@@ -106,8 +124,9 @@ final class NodeStatus {
                                         .at("/status/daemonEndpoints/kubeletEndpoint/Port")
                                         .asInt(logs.getPort())
                                 != logs.getPort();
-                if (due() || moved || there.condition("Ready").status().equals("Unknown")) {
-                    report(there);
+                boolean dead = there.condition("Ready").status().equals("Unknown");
+                if (due() || moved || outdated || dead) {
+                    report(there, false);
                 }
                 checks.updateAndGet(left -> Math.max(0, left - 1));
             } catch (ApiException e) {
@@ -119,16 +138,16 @@ final class NodeStatus {
         }
     }
 
-    /** Writes the whole status of a node that exists. */
+    /** Writes the whole status of a node that starts, and whose Node exists. */
     KubeObject report() {
-        return report(read());
+        return report(read(), true);
     }
 
     KubeObject read() {
         return KubeObject.of(client.get(Resource.NODES.path("", name)));
     }
 
-    private KubeObject report(KubeObject there) {
+    private KubeObject report(KubeObject there, boolean starting) {
         Instant since =
                 there.conditionTrue("Ready")
                         ? KubeObject.time(there.condition("Ready").lastTransitionTime())
@@ -136,11 +155,13 @@ final class NodeStatus {
                         : clock.instant();
         // A Node that an older version has registered lacks the label.
         ObjectNode metadata = Json.of("labels", Json.of(NodeObject.SIMULATED, "true"));
+        ObjectNode status = ready(since).remove(List.of("capacity", "allocatable"));
+        status.setAll(NodeResources.corrections(new Node(there), starting));
         KubeObject written =
                 client.patch(
                         Resource.NODES.path("", name, "status"),
                         ApiClient.Patch.STRATEGIC,
-                        Json.of("metadata", metadata, "status", ready(since)));
+                        Json.of("metadata", metadata, "status", status));
         reportedAt = monotonic.instant();
         return written;
     }

@@ -18,9 +18,9 @@
  * provisioner like any other. On real workers, the same provisioner creates real folders.
  *
  * <p>Each node acts as {@code system:node:<name>} with its own client certificate, and is
- * authorised as such. Each node has virtual threads for its informer, its status and up to four pod
- * workers. All nodes share a network thread and a platform thread that times their heartbeats;
- * {@link io.jarnetes.node.NodeCommons} has what else they share.
+ * authorised as such. Each node has virtual threads for its two informers, its status and up to
+ * four pod workers. All nodes share a network thread and a platform thread that times their
+ * heartbeats; {@link io.jarnetes.node.NodeCommons} has what else they share.
  */
 @NullMarked
 package io.jarnetes.node;

@@ -12,6 +12,7 @@ import io.jarnetes.kubeclient.TestObjects;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.objects.Node;
 import io.jarnetes.tests.support.Eventually;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -178,6 +179,64 @@ class SimulatedNodesTest {
         assertThat(node.label("mine")).isEqualTo("x");
         assertThat(node.text("status", "nodeInfo", "kubeletVersion")).isEqualTo("v9.8.7");
         assertThat(node.condition("Ready").lastTransitionTime()).isEqualTo("2026-01-01T00:00:00Z");
+    }
+
+    /** Patches the status of the Node a, and returns what the node has made of it. */
+    private Node advertise(String status) {
+        synchronized (store) {
+            KubeObject node = store.get(Resource.NODES, "", "a");
+            store.put(
+                    Resource.NODES,
+                    TestObjects.merged(node, TestObjects.yaml("{status: %s}".formatted(status))));
+        }
+        cluster.settle();
+        return new Node(store.get(Resource.NODES, "", "a"));
+    }
+
+    @Test
+    void allocatableFollowsTheExtendedResourcesOfTheCapacity() {
+        start("a");
+        cluster.settle();
+        for (String status :
+                List.of(
+                        "{capacity: {example.com/gpu: '1'}}",
+                        "{capacity: {example.com/gpu: '4'}}",
+                        "{allocatable: {example.com/gpu: '9'}}",
+                        "{allocatable: {example.com/gpu: null}}")) {
+            Node node = advertise(status);
+            assertThat(Trees.text(node.allocatable(), "example.com/gpu"))
+                    .as(status)
+                    .isNotEmpty()
+                    .isEqualTo(Trees.text(node.capacity(), "example.com/gpu"));
+        }
+        assertThat(advertise("{capacity: {example.com/gpu: null}}").allocatable())
+                .isEqualTo(NodeObject.allocatable());
+    }
+
+    @Test
+    void theMachineDecidesAboutItsOwnResources() {
+        start("a");
+        cluster.settle();
+        Node node = advertise("{capacity: {hugepages-2Mi: 1Gi}, allocatable: {cpu: '64'}}");
+        assertThat(node.capacity()).isEqualTo(NodeObject.capacity());
+        assertThat(node.allocatable()).isEqualTo(NodeObject.allocatable());
+    }
+
+    @Test
+    void aRestartKeepsExtendedResourcesButNotUnknownHugePages() {
+        SimulatedNodes first = start("a");
+        cluster.settle();
+        Node node = advertise("{capacity: {example.com/gpu: '2', hugepages-32Mi: 1Gi}}");
+        assertThat(Trees.map(node.allocatable()))
+                .containsEntry("hugepages-32Mi", "1Gi")
+                .containsEntry("memory", "6886Mi");
+        first.close();
+        start("a");
+        cluster.settle();
+        node = new Node(store.get(Resource.NODES, "", "a"));
+        assertThat(node.capacity()).isEqualTo(NodeObject.capacity().put("example.com/gpu", "2"));
+        assertThat(node.allocatable())
+                .isEqualTo(NodeObject.allocatable().put("example.com/gpu", "2"));
     }
 
     @Test

@@ -13,6 +13,9 @@ import tools.jackson.databind.node.MissingNode;
  */
 public final class PodResources {
 
+    /** How the names of huge pages begin; their size follows. */
+    public static final String HUGE_PAGES = "hugepages-";
+
     private PodResources() {}
 
     /** The quantities of a map of texts, by name; malformed ones are left to validation. */

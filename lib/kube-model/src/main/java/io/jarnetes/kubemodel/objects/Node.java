@@ -32,6 +32,11 @@ public final class Node extends KubeObject {
         return at("spec", "taints");
     }
 
+    /** What it has in all, by resource. */
+    public JsonNode capacity() {
+        return at("status", "capacity");
+    }
+
     /** What it has for pods, by resource. */
     public JsonNode allocatable() {
         return at("status", "allocatable");

@@ -38,7 +38,6 @@ final class PodUsage extends QuotaUsage {
 
     private static final String REQUESTS = "requests.";
     private static final String LIMITS = "limits.";
-    private static final String HUGE_PAGES = "hugepages-";
 
     PodUsage() {
         super("pods");
@@ -69,7 +68,7 @@ final class PodUsage extends QuotaUsage {
         }
         boolean requests = limit.startsWith(REQUESTS);
         String name = requests ? limit.substring(REQUESTS.length()) : limit;
-        return name.startsWith(HUGE_PAGES)
+        return name.startsWith(PodResources.HUGE_PAGES)
                 || requests && (COMPUTE.contains(name) || extended(name));
     }
 
@@ -131,10 +130,12 @@ final class PodUsage extends QuotaUsage {
             Map<String, Quantity> requests, Map<String, Quantity> limits) {
         Map<String, Quantity> used = new TreeMap<>();
         requests.forEach((name, amount) -> {
-            if (COMPUTE.contains(name) || name.startsWith(HUGE_PAGES)) {
+            if (COMPUTE.contains(name) || name.startsWith(PodResources.HUGE_PAGES)) {
                 used.put(name, amount);
             }
-            if (COMPUTE.contains(name) || name.startsWith(HUGE_PAGES) || extended(name)) {
+            if (COMPUTE.contains(name)
+                    || name.startsWith(PodResources.HUGE_PAGES)
+                    || extended(name)) {
                 used.put(REQUESTS + name, amount);
             }
         });
