@@ -8,7 +8,8 @@ import tools.jackson.databind.JsonNode;
 /** The part of {@link MissingAddons} for dynamic resource allocation, which our scheduler lacks. */
 final class UnallocatedDevices {
 
-    private static final String CAUSE = "Jarnetes' scheduler allocates no devices";
+    private static final String CAUSE =
+            "Jarnetes' scheduler allocates no devices: unless upstream's kube-scheduler replaces it, ";
 
     private UnallocatedDevices() {}
 
@@ -26,10 +27,10 @@ final class UnallocatedDevices {
                     pod(spec.path("template"));
             case "cronjobs.batch" -> pod(Trees.at(spec, "jobTemplate", "spec", "template"));
             case "resourceclaims.resource.k8s.io", "resourceclaimtemplates.resource.k8s.io" ->
-                    Optional.of(CAUSE + ", so ResourceClaims stay pending");
+                    Optional.of(CAUSE + "ResourceClaims stay pending");
             case "deviceclasses.resource.k8s.io" ->
                     spec.hasNonNull("extendedResourceName")
-                            ? Optional.of(CAUSE + ", so extendedResourceName has no effect")
+                            ? Optional.of(CAUSE + "extendedResourceName has no effect")
                             : Optional.empty();
             default -> Optional.empty();
         };
@@ -40,6 +41,6 @@ final class UnallocatedDevices {
                 ? Optional.empty()
                 : Optional.of(
                         CAUSE
-                                + ": a Pod with resourceClaims gets a node without devices, and may first wait for its claims to exist");
+                                + "a Pod with resourceClaims gets a node without devices, and may first wait for its claims to exist");
     }
 }
