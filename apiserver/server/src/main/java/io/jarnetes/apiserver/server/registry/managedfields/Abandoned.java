@@ -5,9 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Removes the fields that a manager applied before, and that nobody owns any more. */
@@ -77,32 +77,43 @@ final class Abandoned {
 
     private static ObjectNode without(Shape shape, ObjectNode object, FieldSet fields) {
         ObjectNode copy = object.deepCopy();
-        removeInside(shape, copy, fields);
+        rest(shape, copy, fields);
         return copy;
     }
 
-    private static void removeInside(Shape shape, JsonNode node, FieldSet fields) {
+    /**
+     * Removes the node's parts that are in the set. A map or list that has none left becomes null,
+     * so that an optional struct such as {@code rollingUpdate} goes with its last field.
+     */
+    private static JsonNode rest(Shape shape, JsonNode node, FieldSet fields) {
         if (shape.kind(node) == Shape.Kind.LEAF) {
-            return;
+            return node;
         }
         if (node instanceof ObjectNode map) {
-            map.properties()
-                    .removeIf(each ->
-                            goes(
-                                    shape.child(each.getKey()),
-                                    each.getValue(),
-                                    fields.child("f:" + each.getKey())));
+            fields.children()
+                    .forEach((element, below) -> {
+                        String name = element.substring(2);
+                        if (!element.startsWith("f:") || !map.has(name)) {
+                            return;
+                        }
+                        if (below.member()) {
+                            map.remove(name);
+                        } else if (!below.isEmpty()) {
+                            map.set(name, rest(shape.child(name), map.get(name), below));
+                        }
+                    });
         } else if (node instanceof ArrayNode list) {
-            list.removeIf(
-                    item -> goes(shape.item(), item, fields.child(PathElements.of(shape, item))));
+            List<JsonNode> items = List.copyOf(list.values());
+            list.removeAll();
+            for (JsonNode item : items) {
+                FieldSet below = fields.child(PathElements.of(shape, item));
+                if (below == null || below.isEmpty()) {
+                    list.add(item);
+                } else if (!below.member()) {
+                    list.add(rest(shape.item(), item, below));
+                }
+            }
         }
-    }
-
-    /** Whether a node goes as a whole; otherwise its parts in the set are removed. */
-    private static boolean goes(Shape shape, JsonNode node, @Nullable FieldSet fields) {
-        if (fields != null && !fields.member()) {
-            removeInside(shape, node, fields);
-        }
-        return fields != null && fields.member();
+        return node.isEmpty() ? NullNode.getInstance() : node;
     }
 }
