@@ -41,10 +41,11 @@ public final class AddressWarnings {
         }
     }
 
-    /** Warns of a network that validation has accepted. */
+    /** Warns of a network's spelling. Validation lets some texts pass that aren't networks. */
     public static List<String> cidr(String at, String value) {
         int slash = value.indexOf('/');
-        byte[] address = slash < 0 ? null : IpAddress.sloppy(value.substring(0, slash));
+        byte[] address =
+                AddressRules.isCidr(value) ? IpAddress.sloppy(value.substring(0, slash)) : null;
         if (address == null) {
             return List.of();
         }
