@@ -25,7 +25,12 @@ record NumberRules(JsonNode value, String path, List<FieldError> errors) {
 
     void check(StructuralSchema schema) {
         ValueRules rules = schema.rules();
-        range(schema.intOrString() ? "" : schema.type(), rules.format());
+        String type = schema.intOrString() ? "" : schema.type();
+        range("Checked", value.doubleValue(), value.isIntegralNumber(), type, rules.format());
+        // A limit that doesn't fit the type makes every value invalid.
+        range("MultipleOf", rules.multipleOf(), false, type, rules.format());
+        range("Minimum boundary", rules.minimum(), false, type, rules.format());
+        range("Maximum boundary", rules.maximum(), false, type, rules.format());
         if (rules.multipleOf() != null) {
             multiple(rules.multipleOf());
         }
@@ -33,15 +38,19 @@ record NumberRules(JsonNode value, String path, List<FieldError> errors) {
         limit(rules.maximum(), rules.exclusiveMaximum(), 1, "less");
     }
 
-    private void range(String type, String format) {
-        double number = value.doubleValue();
+    private void range(
+            String what, @Nullable Double given, boolean integral, String type, String format) {
+        if (given == null) {
+            return;
+        }
+        double number = given;
         boolean fits =
                 switch (format) {
                     case "int32" -> number == (int) number;
                     case "float" -> Float.isFinite((float) number);
                     default ->
                             !type.equals("integer")
-                                    || value.isIntegralNumber()
+                                    || integral
                                     || (number == Math.rint(number) && Math.abs(number) < 0x1p63);
                 };
         if (!fits) {
@@ -50,8 +59,8 @@ record NumberRules(JsonNode value, String path, List<FieldError> errors) {
                     FieldError.invalid(
                             "",
                             "",
-                            "Checked value must be of type %s %s in %s"
-                                    .formatted(type, detail, path)));
+                            "%s value must be of type %s %s in %s"
+                                    .formatted(what, type, detail, path)));
         }
     }
 
