@@ -136,7 +136,7 @@ public final class Bootstrap implements AutoCloseable {
                                 SystemObjects.SCHEDULING,
                                 "priorityclasses",
                                 SystemObjects.priorityClasses()));
-        FlowControlBootstrap flows = new FlowControlBootstrap(seeder, clock);
+        FlowControlBootstrap flows = new FlowControlBootstrap(seeder, codec, clock);
         steps.once(
                 "flow-control",
                 Hooks.FLOW_CONTROL,

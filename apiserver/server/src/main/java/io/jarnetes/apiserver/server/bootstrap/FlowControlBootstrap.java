@@ -1,11 +1,17 @@
 package io.jarnetes.apiserver.server.bootstrap;
 
+import io.jarnetes.apiserver.schema.Schema;
+import io.jarnetes.apiserver.schema.codec.GoTime;
+import io.jarnetes.apiserver.schema.codec.TreeCodec;
+import io.jarnetes.apiserver.server.registry.managedfields.BuiltInKinds;
+import io.jarnetes.apiserver.server.registry.managedfields.ServerSideApply;
 import io.jarnetes.apiserver.server.registry.rules.FlowDefaults;
 import io.jarnetes.kubemodel.Trees;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -17,10 +23,14 @@ final class FlowControlBootstrap {
     private static final String SCHEMAS = "flowschemas";
     private static final String AUTOUPDATE = "apf.kubernetes.io/autoupdate-spec";
 
+    private static final String MANAGER = "api-priority-and-fairness-config-consumer-v1";
+
     private final Seeder seeder;
+    private final ServerSideApply applier;
     private final Clock clock;
 
-    FlowControlBootstrap(Seeder seeder, Clock clock) {
+    FlowControlBootstrap(Seeder seeder, TreeCodec codec, Clock clock) {
+        this.applier = new ServerSideApply(new BuiltInKinds(Schema.builtIn(), codec), codec);
         this.seeder = seeder;
         this.clock = clock;
     }
@@ -50,10 +60,31 @@ final class FlowControlBootstrap {
                             SystemObjects.flowSchemaStatus(
                                     clock.instant(), level, levels.containsKey(level));
                     if (!message(status).equals(message(schema.path("status")))) {
-                        writes.add(() -> seeder.updateStatus(GROUP, SCHEMAS, "", name, status));
+                        writes.add(() -> apply(name, status));
                     }
                 });
         seeder.all(writes);
+    }
+
+    /** An apply keeps the conditions of other managers. */
+    private void apply(String name, ObjectNode status) {
+        ObjectNode config = SystemObjects.object(GROUP + "/v1", "FlowSchema", "", name);
+        ObjectNode blank = config.deepCopy();
+        config.set("status", status);
+        String now = GoTime.seconds(clock.instant());
+        seeder.applyStatus(
+                GROUP,
+                SCHEMAS,
+                name,
+                live ->
+                        applier.apply(
+                                Objects.requireNonNull(live),
+                                blank,
+                                config,
+                                MANAGER,
+                                "status",
+                                true,
+                                now));
     }
 
     private static String message(JsonNode status) {

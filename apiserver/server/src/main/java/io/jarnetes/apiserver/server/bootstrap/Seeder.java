@@ -170,6 +170,13 @@ final class Seeder {
                                 AdmissionHook.NONE));
     }
 
+    /** Changes a cluster-scoped object's status; {@code apply} also records the manager. */
+    void applyStatus(String group, String resource, String name, UpdateFunction apply) {
+        RequestContext context = RequestContext.internal("").managedBy("");
+        registry.find(new GroupResource(group, resource), "status")
+                .ifPresent(store -> store.update(context, name, apply, false, AdmissionHook.NONE));
+    }
+
     /** Runs all tasks in parallel and waits for them; then throws the first failure. */
     void all(List<Runnable> tasks) {
         CompletableFuture<?>[] running =

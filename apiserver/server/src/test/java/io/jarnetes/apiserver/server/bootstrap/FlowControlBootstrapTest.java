@@ -71,7 +71,7 @@ class FlowControlBootstrapTest {
                         new PodRules(true),
                         SchemaCheck.NONE);
         seeder = new Seeder(registry, Runnable::run);
-        flows = new FlowControlBootstrap(seeder, clock);
+        flows = new FlowControlBootstrap(seeder, TreeCodec.of(Schema.builtIn()), clock);
         flows.run();
     }
 
