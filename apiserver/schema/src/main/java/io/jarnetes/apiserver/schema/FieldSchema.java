@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param presence what Go writes for it when it is not set
  * @param listType how server-side apply merges a list
  * @param mapKeys the keys of an associative list, in the order that upstream declares
- * @param atomic a map or struct that server-side apply replaces as a whole
+ * @param mapType how server-side apply merges a map or struct
  * @param patchStrategy {@code merge}, {@code replace}, {@code retainKeys}, or both, in order
  * @param patchMergeKey the key that strategic merge patches use, or null
  * @param defaultValue the default that OpenAPI declares, as JSON text, or null
@@ -30,7 +30,7 @@ public record FieldSchema(
         Presence presence,
         ListType listType,
         List<String> mapKeys,
-        boolean atomic,
+        MapType mapType,
         List<String> patchStrategy,
         @Nullable String patchMergeKey,
         @Nullable String defaultValue) {
@@ -53,7 +53,7 @@ public record FieldSchema(
                 Presence.POINTER,
                 ListType.NONE,
                 List.of(),
-                false,
+                MapType.NONE,
                 List.of(),
                 null,
                 null);
@@ -74,6 +74,13 @@ public record FieldSchema(
         ATOMIC,
         SET,
         MAP
+    }
+
+    /** Server-side apply's map types. With {@link #NONE}, a struct's own type decides. */
+    public enum MapType {
+        NONE,
+        ATOMIC,
+        GRANULAR
     }
 
     /** How Go's encoder treats the zero value. */

@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 final class GeneratedSchema implements Schema {
     private static final String META = "io.k8s.apimachinery.pkg.apis.meta.v1.";
 
+    static final Schema SHARED = load();
+
     private final List<String> names = new ArrayList<>();
     private final Map<String, Integer> index = new HashMap<>();
     private final List<String> lines;
@@ -41,7 +43,7 @@ final class GeneratedSchema implements Schema {
         }
     }
 
-    static GeneratedSchema load() {
+    private static GeneratedSchema load() {
         try (InputStream in = resource(SchemaFormat.SCHEMA)) {
             return new GeneratedSchema(lines(in));
         } catch (IOException e) {

@@ -6,9 +6,9 @@ import java.util.Optional;
 /** The shape of every built-in type of Kubernetes 1.36. {@link #builtIn()} returns it. */
 public interface Schema {
 
-    /** The generated schema. Loading it takes milliseconds; types are parsed at first use. */
+    /** The generated schema. All callers share it, and its types are parsed at first use. */
     static Schema builtIn() {
-        return GeneratedSchema.load();
+        return GeneratedSchema.SHARED;
     }
 
     /** The body type of a kind; meta/v1's options and Status are found under every group. */

@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.schema;
 
 import io.jarnetes.apiserver.schema.FieldSchema.ListType;
+import io.jarnetes.apiserver.schema.FieldSchema.MapType;
 import io.jarnetes.apiserver.schema.FieldSchema.Presence;
 import io.jarnetes.apiserver.schema.FieldSchema.Shape;
 import java.util.List;
@@ -45,7 +46,7 @@ public final class SchemaFormat {
                 field.required() ? "r" : "",
                 code(field.listType()),
                 String.join("+", field.mapKeys()),
-                field.atomic() ? "a" : "",
+                code(field.mapType()),
                 String.join("+", field.patchStrategy()),
                 field.patchMergeKey() == null ? "" : field.patchMergeKey(),
                 field.defaultValue() == null ? "" : field.defaultValue());
@@ -67,7 +68,7 @@ public final class SchemaFormat {
                 Presence.values()[CODES.indexOf(part[1].charAt(2))],
                 ListType.values()[CODES.indexOf(part[5].charAt(0))],
                 words(part[6]),
-                part[7].equals("a"),
+                MapType.values()[CODES.indexOf(part[7].charAt(0))],
                 words(part[8]),
                 part[9].isEmpty() ? null : part[9],
                 part[10].isEmpty() ? null : part[10]);

@@ -156,7 +156,7 @@ final class AuditSetup {
                                 : kind(asked);
                 ObjectNode object = codec.decode(body, type, kind).object();
                 defaults.apply(object);
-                return object;
+                return codec.canonical(object);
             } catch (DecodeException | JacksonException e) {
                 // The body is invalid, and the client's response says why.
                 return null;

@@ -47,19 +47,29 @@ public final class ServedClient implements AutoCloseable {
 
     private HttpRequest request(
             String method, String path, Map<String, String> headers, String body) {
+        return request(method, path, headers, body.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private HttpRequest request(
+            String method, String path, Map<String, String> headers, byte[] body) {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(URI.create(server + path))
                         .timeout(PATIENCE)
                         .method(
                                 method,
-                                body.isEmpty()
+                                body.length == 0
                                         ? HttpRequest.BodyPublishers.noBody()
-                                        : HttpRequest.BodyPublishers.ofString(body));
+                                        : HttpRequest.BodyPublishers.ofByteArray(body));
         headers.forEach(request::header);
         return request.build();
     }
 
     public Reply call(String method, String path, Map<String, String> headers, String body)
+            throws IOException, InterruptedException {
+        return call(method, path, headers, body.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public Reply call(String method, String path, Map<String, String> headers, byte[] body)
             throws IOException, InterruptedException {
         HttpResponse<String> response =
                 client.send(

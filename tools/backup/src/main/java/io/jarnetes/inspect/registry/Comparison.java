@@ -254,7 +254,7 @@ public final class Comparison {
     /** JSON and protobuf write empty fields differently. */
     private ObjectNode canonical(ObjectNode object) {
         try {
-            return codec.decode(object, new GroupVersionKind("", "", "")).object();
+            return codec.canonical(codec.decode(object, new GroupVersionKind("", "", "")).object());
         } catch (DecodeException e) {
             return object;
         }

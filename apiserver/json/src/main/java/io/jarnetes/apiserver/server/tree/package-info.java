@@ -1,6 +1,6 @@
 /**
- * Helpers for objects as trees: they read and write {@code metadata}, and print values as Go does
- * in messages.
+ * Helpers for objects as trees: they read and write {@code metadata}, and compare and print values
+ * as Go does.
  *
  * <p>Threads: any; nothing is kept.
  */

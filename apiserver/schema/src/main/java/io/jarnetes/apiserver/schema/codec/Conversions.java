@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.schema.codec;
 
 import io.jarnetes.apiserver.schema.TypeSchema;
+import io.jarnetes.kubemodel.Trees;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
@@ -24,11 +25,19 @@ final class Conversions {
     static void apply(TypeSchema type, @Nullable JsonNode[] slots) {
         switch (type.name()) {
             case "io.k8s.api.core.v1.PodSpec" -> serviceAccount(type, slots);
+            case "io.k8s.api.core.v1.PodStatus" -> firstAndAll(type, slots, "podIP", "ip");
+            case "io.k8s.api.core.v1.NodeSpec" -> firstAndAll(type, slots, "podCIDR", "");
             case "io.k8s.api.core.v1.Secret" -> stringData(type, slots);
             case "io.k8s.api.apps.v1.StatefulSetSpec" -> claimTemplates(type, slots);
             case "io.k8s.api.autoscaling.v2.HorizontalPodAutoscaler" -> {
                 if (slots[type.indexOf("metadata")] instanceof ObjectNode metadata) {
                     AutoscalerAnnotation.dropAll(metadata);
+                }
+            }
+            case "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceConversion" -> {
+                int webhook = type.indexOf("webhook");
+                if (Trees.at(slots[webhook]).valueStream().allMatch(JsonNode::isNull)) {
+                    slots[webhook] = null;
                 }
             }
             default -> {}
@@ -43,6 +52,29 @@ final class Conversions {
             slots[name] = slots[deprecated];
         } else {
             slots[deprecated] = given;
+        }
+    }
+
+    /**
+     * Makes a field agree with the newer list that is named like its plural. Clients that know only
+     * the older field set only that one, so it wins if the two differ.
+     *
+     * @param inItem the field of an item that has the value; empty if the items are strings
+     */
+    private static void firstAndAll(
+            TypeSchema type, @Nullable JsonNode[] slots, String name, String inItem) {
+        int one = type.indexOf(name);
+        int all = type.indexOf(name + "s");
+        JsonNode item = Trees.at(slots[all]).path(0);
+        String first = Trees.text(inItem.isEmpty() ? item : item.path(inItem));
+        String given = Trees.text(slots[one]);
+        if (given.isEmpty()) {
+            slots[one] = NODES.stringNode(first);
+        } else if (!given.equals(first)) {
+            slots[all] =
+                    inItem.isEmpty()
+                            ? Trees.array().add(given)
+                            : Trees.array().add(Trees.object().put(inItem, given));
         }
     }
 

@@ -6,6 +6,7 @@ import io.jarnetes.apiserver.schema.FieldSchema.Shape;
 import io.jarnetes.apiserver.schema.ScalarType;
 import io.jarnetes.apiserver.schema.TypeSchema;
 import io.jarnetes.kubemodel.GoJson;
+import java.util.Base64;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -26,15 +27,22 @@ final class Converter {
     private final Function<String, TypeSchema> types;
     private final Problems problems;
     private final boolean anyCase;
+    private final boolean keepsEmpty;
 
     /**
      * @param types by the names with which fields refer to them
      * @param anyCase whether a field's name may be in any case, as in Go's own encoding/json
+     * @param keepsEmpty whether empty lists, maps and bytes stay, as they do in a request
      */
-    Converter(Function<String, TypeSchema> types, Problems problems, boolean anyCase) {
+    Converter(
+            Function<String, TypeSchema> types,
+            Problems problems,
+            boolean anyCase,
+            boolean keepsEmpty) {
         this.types = types;
         this.problems = problems;
         this.anyCase = anyCase;
+        this.keepsEmpty = keepsEmpty;
     }
 
     ObjectNode struct(TypeSchema type, ObjectNode raw) throws DecodeException {
@@ -75,16 +83,17 @@ final class Converter {
     }
 
     /** Whether Go treats this value like a missing one. */
-    private static boolean isOmitted(FieldSchema field, JsonNode value) {
+    private boolean isOmitted(FieldSchema field, JsonNode value) {
         if (field.shape() != Shape.SINGLE) {
             // Protobuf cannot tell an empty list from none, so Go reads back null; but a List's
             // items are filled in by the server itself.
             boolean ofList = field.name().equals("items") && field.presence() == Presence.ALWAYS;
-            return value.isEmpty() && !ofList;
+            return value.isEmpty() && !ofList && !keepsEmpty;
         }
         return field.presence() == Presence.OMIT_ZERO
                 && switch (field.type()) {
-                    case STRING, BYTES -> value.stringValue().isEmpty();
+                    case STRING -> value.stringValue().isEmpty();
+                    case BYTES -> value.stringValue().isEmpty() && !keepsEmpty;
                     case BOOLEAN -> !value.booleanValue();
                     case INT32, INT64 -> value.longValue() == 0;
                     case DOUBLE -> value.doubleValue() == 0;
@@ -145,7 +154,11 @@ final class Converter {
             problems.enterKey(entry.getKey());
             JsonNode value = entry.getValue();
             if (value.isNull()) {
-                sorted.put(entry.getKey(), lists ? NODES.nullNode() : zeroValue(field));
+                // Protobuf has no null for bytes, so Go reads them back as empty.
+                boolean bytes = field.type() == ScalarType.BYTES && !keepsEmpty;
+                sorted.put(
+                        entry.getKey(),
+                        lists ? NODES.nullNode() : bytes ? NODES.stringNode("") : zeroValue(field));
             } else {
                 sorted.put(
                         entry.getKey(), lists ? list(in, field, value) : value(in, field, value));
@@ -186,6 +199,9 @@ final class Converter {
                 yield GoNumbers.rewritten(raw.numberValue().doubleValue());
             }
             case BYTES, TIME, MICRO_TIME, DURATION -> {
+                if (raw.isArray() && field.type() == ScalarType.BYTES) {
+                    yield bytes(in, raw);
+                }
                 if (!raw.isString()) {
                     throw mismatch(
                             in, raw, field.type() == ScalarType.BYTES ? "[]uint8" : "string");
@@ -206,6 +222,16 @@ final class Converter {
                 yield struct(types.apply(field.ref()), object);
             }
         };
+    }
+
+    /** Go also reads bytes from a list of numbers. */
+    private JsonNode bytes(TypeSchema in, JsonNode list) throws DecodeException {
+        byte[] bytes = new byte[list.size()];
+        for (int i = 0; i < bytes.length; i++) {
+            JsonNode item = list.get(i);
+            bytes[i] = item.isNull() ? 0 : (byte) integer(in, item, 0, 255, "uint8").intValue();
+        }
+        return NODES.stringNode(Base64.getEncoder().encodeToString(bytes));
     }
 
     /** JSONSchemaPropsOr…: a schema, a list of schemas, a bool or strings. */

@@ -114,7 +114,8 @@ public final class EmbeddedTypes {
                 new Converter(
                         name -> Objects.requireNonNull(TYPES.get(name), name),
                         new Problems(),
-                        true);
+                        true,
+                        false);
         return tree.isNull() ? tree : converter.field(OUTSIDE, field(":" + goType), tree);
     }
 
@@ -175,7 +176,7 @@ public final class EmbeddedTypes {
                 presence,
                 ListType.NONE,
                 List.of(),
-                false,
+                FieldSchema.MapType.NONE,
                 List.of(),
                 null,
                 null);

@@ -60,7 +60,7 @@ final class SchemaCodec implements TreeCodec {
             object.put("apiVersion", expected.apiVersion()).put("kind", expected.kind());
         }
         checkNamed(tree, expected, body);
-        Decoded decoded = decode(document, expected);
+        Decoded decoded = decode(document, expected, true);
         if (document.infinite()) {
             // Only raw JSON can still have that number, and Go's clients couldn't read it there.
             GoNumbers.checkFinite(decoded.object());
@@ -129,10 +129,16 @@ final class SchemaCodec implements TreeCodec {
 
     @Override
     public Decoded decode(ObjectNode tree, GroupVersionKind expected) throws DecodeException {
-        return decode(new RawTree(tree, List.of(), List.of(), false), expected);
+        return decode(new RawTree(tree, List.of(), List.of(), false), expected, true);
     }
 
-    private Decoded decode(RawTree document, GroupVersionKind expected) throws DecodeException {
+    /** Like {@link #decode}, but the result is canonical. */
+    Decoded decodeStored(ObjectNode tree, GroupVersionKind expected) throws DecodeException {
+        return decode(new RawTree(tree, List.of(), List.of(), false), expected, false);
+    }
+
+    private Decoded decode(RawTree document, GroupVersionKind expected, boolean keepsEmpty)
+            throws DecodeException {
         // For null, Go leaves its target as it was, which is an empty object.
         JsonNode raw =
                 document.tree().isNull() ? JsonNodeFactory.instance.objectNode() : document.tree();
@@ -153,7 +159,7 @@ final class SchemaCodec implements TreeCodec {
         if (type.isEmpty() && !kind.equals(expected) && schema.type(expected).isPresent()) {
             throw notRegistered(kind);
         }
-        ObjectNode converted = convert(named, type, problems);
+        ObjectNode converted = convert(named, type, problems, keepsEmpty);
         return new Decoded(converted, StrictErrors.inOrder(document, problems.unknownPaths()));
     }
 
@@ -196,9 +202,11 @@ final class SchemaCodec implements TreeCodec {
         return named;
     }
 
-    private ObjectNode convert(ObjectNode object, Optional<TypeSchema> type, Problems problems)
+    private ObjectNode convert(
+            ObjectNode object, Optional<TypeSchema> type, Problems problems, boolean keepsEmpty)
             throws DecodeException {
-        Converter converter = new Converter(schema::require, problems, false);
+        Converter converter =
+                new Converter(schema::require, problems, false, keepsEmpty && type.isPresent());
         return type.isPresent()
                 ? converter.struct(type.get(), object)
                 : custom(object, converter, problems);
@@ -230,7 +238,7 @@ final class SchemaCodec implements TreeCodec {
     @Override
     public ObjectNode canonical(ObjectNode object) {
         try {
-            return convert(object, schema.type(GroupVersionKind.of(object)), new Problems());
+            return convert(object, schema.type(GroupVersionKind.of(object)), new Problems(), false);
         } catch (DecodeException e) {
             throw new IllegalArgumentException(
                     GroupVersionKind.of(object)

@@ -153,7 +153,7 @@ public final class StoredDecoder {
                 throw new DecodeException("it is not a valid " + stored);
             }
         }
-        Decoded decoded = codec.decode(tree, kind);
+        Decoded decoded = codec.decodeStored(tree, kind);
         return new Stored(decoded.object(), upgraded, partial || !decoded.strictErrors().isEmpty());
     }
 

@@ -19,6 +19,9 @@ public interface TreeCodec {
      * in canonical form, fields in Go's order. A type that the schema does not know (a custom
      * resource) keeps every field.
      *
+     * <p>Empty lists and maps stay, because some of upstream's defaults and checks tell them from
+     * absent ones. {@link #canonical} drops them, as storing the object does.
+     *
      * @param body the bytes, in the encoding {@code type}
      * @param expected the {@code kind} and {@code apiVersion} of a body that names none
      * @throws DecodeException if it is malformed or a value has the wrong type

@@ -11,9 +11,11 @@ import tools.jackson.databind.node.ObjectNode;
 /** Defaults of the core group that depend on other fields. */
 final class CoreRules {
     private static final String CORE = "io.k8s.api.core.v1.";
+    private static final String HOST_PART = "[a-zA-Z0-9]+(?:-+[a-zA-Z0-9]+)*";
     private static final Pattern REPOSITORY =
             Pattern.compile(
-                    "(?:[a-zA-Z0-9.-]+(?::\\d+)?/|\\[[0-9a-fA-F:]+\\](?::\\d+)?/)?"
+                    "(?!\\p{XDigit}{64}$)(?:(?:%1$s(?:\\.%1$s)*|\\[[0-9a-fA-F:]+\\])(?::\\d+)?/)?"
+                                    .formatted(HOST_PART)
                             + "[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*"
                             + "(?:/[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*)*");
     private static final int MAX_REPOSITORY = 255;
@@ -49,7 +51,8 @@ final class CoreRules {
         int colon = name.lastIndexOf(':');
         boolean tagged = colon > name.lastIndexOf('/');
         String repository = tagged ? name.substring(0, colon) : name;
-        if (repository.length() > MAX_REPOSITORY || !REPOSITORY.matcher(repository).matches()) {
+        String path = repository.contains("/") ? repository : "library/" + repository;
+        if (path.length() > MAX_REPOSITORY || !REPOSITORY.matcher(repository).matches()) {
             return "IfNotPresent";
         }
         boolean latest = tagged ? name.substring(colon + 1).equals("latest") : at < 0;
@@ -134,7 +137,7 @@ final class CoreRules {
     }
 
     private static void nodeStatus(ObjectNode status) {
-        if (status.path("allocatable").isEmpty() && !status.path("capacity").isEmpty()) {
+        if (!status.has("allocatable") && !status.path("capacity").isEmpty()) {
             status.set("allocatable", status.path("capacity").deepCopy());
         }
     }

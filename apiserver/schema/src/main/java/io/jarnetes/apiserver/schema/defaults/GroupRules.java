@@ -41,6 +41,7 @@ final class GroupRules {
                         taint.put("timeAdded", GoTime.seconds(clock.instant()));
                     }
                 });
+        rules.put(EXTENSIONS + "CustomResourceDefinition", GroupRules::storedVersion);
         rules.put(EXTENSIONS + "CustomResourceDefinitionSpec", GroupRules::customNames);
     }
 
@@ -105,13 +106,13 @@ final class GroupRules {
         if (!up.has("stabilizationWindowSeconds")) {
             up.put("stabilizationWindowSeconds", 0L);
         }
-        if (up.path("policies").isEmpty()) {
+        if (!up.has("policies")) {
             ArrayNode policies = up.putArray("policies");
             policy(policies, "Pods", 4L);
             policy(policies, "Percent", 100L);
         }
         ObjectNode down = Trees.child(behavior, "scaleDown");
-        if (down.path("policies").isEmpty()) {
+        if (!down.has("policies")) {
             policy(down.putArray("policies"), "Percent", 100L);
         }
     }
@@ -144,6 +145,18 @@ final class GroupRules {
         String mode = Trees.text(request, "allocationMode");
         if ((mode.isEmpty() || mode.equals("ExactCount")) && Trees.unset(request.get("count"))) {
             request.put("count", 1L);
+        }
+    }
+
+    private static void storedVersion(ObjectNode definition) {
+        if (definition.at("/status/storedVersions").isEmpty()) {
+            Trees.objects(definition, "spec", "versions").stream()
+                    .filter(version -> Trees.flag(version, "storage"))
+                    .findFirst()
+                    .ifPresent(version ->
+                            Trees.child(definition, "status")
+                                    .putArray("storedVersions")
+                                    .add(Trees.text(version, "name")));
         }
     }
 

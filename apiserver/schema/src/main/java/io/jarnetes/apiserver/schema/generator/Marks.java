@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.schema.generator;
 
 import io.jarnetes.apiserver.schema.FieldSchema.ListType;
+import io.jarnetes.apiserver.schema.FieldSchema.MapType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 record Marks(
         ListType listType,
         List<String> mapKeys,
-        boolean atomic,
+        MapType mapType,
         List<String> patchStrategy,
         @Nullable String patchMergeKey,
         @Nullable String defaultValue) {
@@ -30,7 +31,7 @@ record Marks(
     static Marks of(List<String> comment, String shapeMarks) {
         ListType listType = ListType.NONE;
         List<String> keys = new ArrayList<>();
-        boolean atomic = false;
+        MapType mapType = MapType.NONE;
         List<String> strategy = new ArrayList<>();
         String mergeKey = null;
         String defaultValue = null;
@@ -41,7 +42,8 @@ record Marks(
             switch (equals < 0 ? line : line.substring(0, equals)) {
                 case "+listType" -> listType = ListType.valueOf(value.toUpperCase(Locale.ROOT));
                 case "+listMapKey" -> keys.add(value);
-                case "+mapType", "+structType" -> atomic |= value.equals("atomic");
+                case "+mapType", "+structType" ->
+                        mapType = MapType.valueOf(value.toUpperCase(Locale.ROOT));
                 case "+patchStrategy" -> strategy.addAll(List.of(value.split(",")));
                 case "+patchMergeKey" -> mergeKey = value;
                 case "+default" -> defaultValue = REFERENCES.getOrDefault(value, value);
@@ -55,7 +57,7 @@ record Marks(
         } else if (listType == ListType.NONE && strategy.contains("merge")) {
             listType = ListType.SET;
         }
-        return new Marks(listType, keys, atomic, strategy, mergeKey, defaultValue);
+        return new Marks(listType, keys, mapType, strategy, mergeKey, defaultValue);
     }
 
     private static List<String> lines(List<String> comment, String shapeMarks) {

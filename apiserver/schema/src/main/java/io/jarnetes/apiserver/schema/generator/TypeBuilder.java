@@ -5,6 +5,7 @@ import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto.Label;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto.Type;
 import io.jarnetes.apiserver.schema.FieldSchema;
+import io.jarnetes.apiserver.schema.FieldSchema.MapType;
 import io.jarnetes.apiserver.schema.FieldSchema.Presence;
 import io.jarnetes.apiserver.schema.FieldSchema.Shape;
 import io.jarnetes.apiserver.schema.ScalarType;
@@ -90,7 +91,7 @@ final class TypeBuilder {
         String text = model == null ? "" : Text.merge(Text.of(own.type()), model.description());
         return new Built(
                 name,
-                Marks.of(own.type(), "").atomic(),
+                Marks.of(own.type(), "").mapType() == MapType.ATOMIC,
                 message != null || shapes.hasNumbers(name),
                 model != null,
                 inlines,
@@ -163,7 +164,7 @@ final class TypeBuilder {
                 f.presence(),
                 f.listType(),
                 f.mapKeys(),
-                f.atomic(),
+                f.mapType(),
                 f.patchStrategy(),
                 f.patchMergeKey(),
                 f.defaultValue());
@@ -332,7 +333,7 @@ final class TypeBuilder {
                 presence(name, struct, required, shapeMarks),
                 marks.listType(),
                 marks.mapKeys(),
-                marks.atomic(),
+                marks.mapType(),
                 marks.patchStrategy(),
                 marks.patchMergeKey(),
                 marks.defaultValue());

@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.admission;
 
-import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.apiserver.server.tree.Semantic;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +17,7 @@ public final class Reinvoked {
 
     /** Begins a round; other plugins may have changed the object since the last one. */
     public void begin(Reinvocation rounds, @Nullable ObjectNode object) {
-        if (rounds.again() && !Meta.semanticallyEqual(last, object)) {
+        if (rounds.again() && last != null && object != null && !Semantic.equal(last, object)) {
             changed();
         }
     }

@@ -3,7 +3,7 @@ package io.jarnetes.apiserver.server.authorization;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.WriteGuard;
-import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +19,7 @@ import tools.jackson.databind.node.ArrayNode;
  */
 public record ClaimStatusCheck(Authorizer authorizer) implements WriteGuard {
 
+    private static final String STATUS = "resource.v1.ResourceClaimStatus";
     private static final String NODE_NAME = "authentication.kubernetes.io/node-name";
 
     @Override
@@ -26,9 +27,8 @@ public record ClaimStatusCheck(Authorizer authorizer) implements WriteGuard {
         FieldErrors errors = new FieldErrors();
         JsonNode status = write.object().path("status");
         JsonNode old = Trees.at(write.old(), "status");
-        if (status.has("allocation") != old.has("allocation")
-                || !Meta.semanticallyEqual(status.get("allocation"), old.get("allocation"))
-                || !Meta.semanticallyEqual(status.get("reservedFor"), old.get("reservedFor"))) {
+        if (!Semantic.equalIn(STATUS, "allocation", status, old)
+                || !Semantic.equalIn(STATUS, "reservedFor", status, old)) {
             String refusal = refusal(write, write.verb(), "binding", "", "");
             if (!refusal.isEmpty()) {
                 errors.forbidden(
@@ -101,7 +101,11 @@ public record ClaimStatusCheck(Authorizer authorizer) implements WriteGuard {
         return devices.valueStream()
                 .filter(device ->
                         others.valueStream()
-                                .noneMatch(other -> Meta.semanticallyEqual(device, other)));
+                                .noneMatch(other ->
+                                        Semantic.equal(
+                                                "resource.v1.AllocatedDeviceStatus",
+                                                device,
+                                                other)));
     }
 
     /** Whether the user is the account of a pod on the only node that the terms select. */
@@ -118,6 +122,6 @@ public record ClaimStatusCheck(Authorizer authorizer) implements WriteGuard {
                 .put("operator", "In")
                 .putArray("values")
                 .add(nodes.getFirst());
-        return Meta.semanticallyEqual(own, terms);
+        return Semantic.equal("core.v1.NodeSelectorTerm", own, terms);
     }
 }

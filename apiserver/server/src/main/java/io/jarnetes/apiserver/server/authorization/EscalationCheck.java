@@ -6,6 +6,7 @@ import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.WriteGuard;
 import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
@@ -48,8 +49,7 @@ public final class EscalationCheck implements WriteGuard {
     public void afterMutation(Write write) {
         ObjectNode old = write.old();
         if (write.context().user().inGroup(UserInfo.GROUP_MASTERS)
-                || (old != null
-                        && Meta.semanticallyEqual(granting(old), granting(write.object())))) {
+                || (old != null && Semantic.equal(granting(old), granting(write.object())))) {
             return;
         }
         if (write.resource().resource().endsWith("bindings")) {

@@ -8,6 +8,7 @@ import io.jarnetes.apiserver.server.registry.AdmissionHook;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Store;
+import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code authorization.k8s.io}: the four reviews, which are answered and not stored. */
@@ -131,7 +133,9 @@ public final class ReviewStores {
                     local ? Set.of("managedFields", "namespace") : Set.of("managedFields");
             if (metadata.propertyStream()
                     .anyMatch(each ->
-                            !allowed.contains(each.getKey()) && !Trees.unset(each.getValue()))) {
+                            !allowed.contains(each.getKey())
+                                    && !Semantic.equalScalars(
+                                            each.getValue(), MissingNode.getInstance()))) {
                 errors.add(
                         FieldError.invalid(
                                 "metadata",

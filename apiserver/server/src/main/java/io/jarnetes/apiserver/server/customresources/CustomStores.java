@@ -117,12 +117,7 @@ final class CustomStores {
                         0);
         Map<String, Store> stores = new HashMap<>(Map.of("", store));
         if (version.status()) {
-            stores.put(
-                    "status",
-                    new StatusStore(
-                            store,
-                            "status",
-                            (_, object, old) -> CustomStrategy.onlyStatus(object, old)));
+            stores.put("status", new StatusStore(store, "status", StatusStore::onlyStatus));
         }
         CustomVersion.Scale scale = version.scale();
         if (scale != null) {

@@ -9,11 +9,11 @@ import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
-import io.jarnetes.apiserver.server.registry.generic.StatusStore;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.GoQuote;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
@@ -51,14 +51,6 @@ record CustomStrategy(CustomVersion version, EmbeddedObjects embedded, BooleanSu
         return Trees.object().setAll(object).without("metadata");
     }
 
-    /** Restores all but the status and the record of who wrote it. */
-    static void onlyStatus(ObjectNode object, ObjectNode old) {
-        StatusStore.keepBody(object, old);
-        Meta.of(object)
-                .retain("managedFields")
-                .setAll(Meta.of(old).deepCopy().remove(List.of("managedFields")));
-    }
-
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         whole(object, null, errors);
@@ -82,8 +74,9 @@ record CustomStrategy(CustomVersion version, EmbeddedObjects embedded, BooleanSu
     public void validateStatusUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         StructuralSchema status = version.schema().properties().get("status");
         if (status != null && object.has("status")) {
-            SchemaValidation.validate(
-                    object.get("status"), old.get("status"), status, "status", errors);
+            // A status of null that replaces none counts as unchanged, so its error is tolerated.
+            JsonNode before = Objects.requireNonNullElse(old.get("status"), old.nullNode());
+            SchemaValidation.validate(object.get("status"), before, status, "status", errors);
         }
         if (version.scale() != null) {
             ScaleValues.status(object, version.scale(), errors);
@@ -104,10 +97,6 @@ record CustomStrategy(CustomVersion version, EmbeddedObjects embedded, BooleanSu
         ListItems.validate(object, version.schema(), "", found);
         return found.all();
     }
-
-    /** Accepts all finalizers; {@link #warnings} warns of those without a domain. */
-    @Override
-    public void validateFinalizers(ObjectNode object, FieldErrors errors) {}
 
     /** Finalizers without a domain are deprecated for custom resources. */
     @Override

@@ -68,8 +68,6 @@ final class ApplyVerb {
                                 + uid
                                 + ", and no existing object was found");
             }
-            // There is no object yet, so its version doesn't matter.
-            Meta.of(object).remove("resourceVersion");
         }
         Identity.check(call, object);
         return call.versions().toHub(object);

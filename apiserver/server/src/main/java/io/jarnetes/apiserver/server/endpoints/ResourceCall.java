@@ -98,6 +98,7 @@ record ResourceCall(
                 namespace(),
                 dryRun,
                 manager,
+                definition.gvk(),
                 validation,
                 request.deadline(),
                 answer.warnings());

@@ -268,8 +268,8 @@ final class Definitions {
         if (field.listType() != ListType.NONE) {
             node.put("x-kubernetes-list-type", field.listType().name().toLowerCase(Locale.ROOT));
         }
-        if (field.atomic() && field.shape() != Shape.LIST) {
-            node.put("x-kubernetes-map-type", "atomic");
+        if (field.mapType() != FieldSchema.MapType.NONE && field.shape() != Shape.LIST) {
+            node.put("x-kubernetes-map-type", field.mapType().name().toLowerCase(Locale.ROOT));
         }
         if (field.patchMergeKey() != null) {
             node.put("x-kubernetes-patch-merge-key", field.patchMergeKey());

@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.registry;
 
 import io.jarnetes.apiserver.schema.GroupResource;
+import io.jarnetes.apiserver.schema.GroupVersionKind;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Records managed fields in reviews, which are never stored and exist only in their responses. */
@@ -27,11 +28,21 @@ public final class ManagedFieldsStore implements Store {
     @Override
     public ObjectNode create(
             RequestContext context, String name, ObjectNode object, AdmissionHook admission) {
+        // A TokenRequest's UID is a precondition.
+        if (subresource.isEmpty()) {
+            SentMetadata.wipeSystemFields(object);
+            SentMetadata.matchNamespace(context.namespace(), object);
+        }
         if (!context.fieldManager().isEmpty()) {
             environment
                     .fieldManager()
                     .noteUpdate(
-                            object, null, context.fieldManager(), subresource, environment.now());
+                            GroupVersionKind.of(object),
+                            object,
+                            null,
+                            context.fieldManager(),
+                            subresource,
+                            environment.now());
         }
         return store.create(context, name, object, admission);
     }

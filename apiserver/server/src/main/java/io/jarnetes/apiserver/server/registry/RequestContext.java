@@ -1,8 +1,10 @@
 package io.jarnetes.apiserver.server.registry;
 
+import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
 import java.time.Instant;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a store needs to know about a request.
@@ -10,6 +12,7 @@ import java.util.function.Consumer;
  * @param namespace empty for cluster-scoped resources and for all namespaces
  * @param dryRun whether nothing is stored
  * @param fieldManager the name for managedFields; empty if the object has its own
+ * @param kind that the client has sent; null for the server's own requests
  * @param deadline the time at which the client stops waiting
  * @param warnings receives texts for {@code Warning} headers
  */
@@ -18,6 +21,7 @@ public record RequestContext(
         String namespace,
         boolean dryRun,
         String fieldManager,
+        @Nullable GroupVersionKind kind,
         FieldValidation fieldValidation,
         Instant deadline,
         Consumer<String> warnings) {
@@ -29,6 +33,7 @@ public record RequestContext(
                 namespace,
                 false,
                 "kube-apiserver",
+                null,
                 FieldValidation.IGNORE,
                 Instant.MAX,
                 warning -> {});
@@ -36,17 +41,17 @@ public record RequestContext(
 
     public RequestContext inNamespace(String other) {
         return new RequestContext(
-                user, other, dryRun, fieldManager, fieldValidation, deadline, warnings);
+                user, other, dryRun, fieldManager, kind, fieldValidation, deadline, warnings);
     }
 
     /** The same request as a dry run. */
     public RequestContext dry() {
         return new RequestContext(
-                user, namespace, true, fieldManager, fieldValidation, deadline, warnings);
+                user, namespace, true, fieldManager, kind, fieldValidation, deadline, warnings);
     }
 
     public RequestContext managedBy(String manager) {
         return new RequestContext(
-                user, namespace, dryRun, manager, fieldValidation, deadline, warnings);
+                user, namespace, dryRun, manager, kind, fieldValidation, deadline, warnings);
     }
 }

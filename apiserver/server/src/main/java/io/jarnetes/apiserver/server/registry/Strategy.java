@@ -1,7 +1,6 @@
 package io.jarnetes.apiserver.server.registry;
 
 import io.jarnetes.apiserver.server.errors.FieldErrors;
-import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
@@ -27,11 +26,6 @@ public interface Strategy {
 
     /** Restores the fields that this way of updating may not change. */
     default void prepareForUpdate(RequestContext context, ObjectNode object, ObjectNode old) {}
-
-    /** Reports finalizers that aren't known. */
-    default void validateFinalizers(ObjectNode object, FieldErrors errors) {
-        MetaValidation.validateFinalizers(object, errors);
-    }
 
     /** Checks the object's own fields; its metadata has been checked already. */
     default void validate(ObjectNode object, FieldErrors errors) {}

@@ -62,6 +62,7 @@ class GuardsTest {
                     "ns",
                     false,
                     "",
+                    null,
                     FieldValidation.IGNORE,
                     Instant.MAX,
                     warning -> {});

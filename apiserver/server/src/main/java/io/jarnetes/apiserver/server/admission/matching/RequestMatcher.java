@@ -6,6 +6,7 @@ import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.schema.ResourceTable;
 import io.jarnetes.apiserver.schema.Subresource;
+import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.Operation;
 import io.jarnetes.apiserver.server.errors.ApiException;
@@ -40,16 +41,19 @@ public final class RequestMatcher {
     private final Listers listers;
     private final ServedResources served;
     private final VersionConverter converter;
+    private final TreeCodec codec;
 
     /**
      * @param served everything that is served now, custom resources included
      * @param converter between the versions of all of them
      */
     @Inject
-    public RequestMatcher(Listers listers, ServedResources served, VersionConverter converter) {
+    public RequestMatcher(
+            Listers listers, ServedResources served, VersionConverter converter, TreeCodec codec) {
         this.listers = listers;
         this.served = served;
         this.converter = converter;
+        this.codec = codec;
     }
 
     /**
@@ -193,11 +197,14 @@ public final class RequestMatcher {
 
     /** The request with its objects in the version that was matched. */
     public VersionedRequest versioned(AdmissionAttributes request, Match match) {
+        ObjectNode object = converted(request.object(), match.kind());
+        // Webhooks and policies see a built-in object as Go writes it, without empty lists and
+        // maps.
+        if (object != null && codec.hasProtobuf(GroupVersionKind.of(object))) {
+            object = codec.canonical(object);
+        }
         return new VersionedRequest(
-                request,
-                match,
-                converted(request.object(), match.kind()),
-                converted(request.oldObject(), match.kind()));
+                request, match, object, converted(request.oldObject(), match.kind()));
     }
 
     private @Nullable ObjectNode converted(@Nullable ObjectNode object, GroupVersionKind kind) {

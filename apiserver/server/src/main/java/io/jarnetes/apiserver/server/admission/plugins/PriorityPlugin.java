@@ -81,7 +81,7 @@ final class PriorityPlugin implements AdmissionPlugin {
                             + " from the given PriorityClass name");
         }
         String givenPolicy = Trees.text(spec, "preemptionPolicy");
-        if (!givenPolicy.isEmpty() && !givenPolicy.equals(policy)) {
+        if (spec.has("preemptionPolicy") && !givenPolicy.equals(policy)) {
             throw Refusals.forbidden(
                     attributes,
                     "the string value of PreemptionPolicy ("

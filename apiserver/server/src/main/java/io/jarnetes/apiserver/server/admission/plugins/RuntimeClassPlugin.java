@@ -57,7 +57,7 @@ final class RuntimeClassPlugin implements AdmissionPlugin {
                     JsonNode overhead = Trees.find(runtimeClass(attributes, spec), "overhead");
                     if (overhead != null) {
                         requireOverhead(attributes, spec, overhead.path("podFixed"));
-                    } else if (!spec.path("overhead").isEmpty()) {
+                    } else if (spec.has("overhead")) {
                         throw Refusals.forbidden(
                                 attributes,
                                 "pod rejected: Pod Overhead set without corresponding RuntimeClass"

@@ -18,6 +18,7 @@ import io.jarnetes.apiserver.server.errors.ApiStatus;
 import io.jarnetes.apiserver.server.errors.StatusCause;
 import io.jarnetes.apiserver.server.errors.StatusDetails;
 import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
@@ -204,10 +205,8 @@ final class MutatingPolicies implements AdmissionPlugin {
             }
             try {
                 ObjectNode result = mutation.apply(object, evaluation, patches);
-                if (!Meta.semanticallyEqual(object, result)) {
-                    changed = true;
-                    matcher.replace(attributes, result);
-                }
+                changed |= !Semantic.equal(object, result);
+                matcher.replace(attributes, result);
             } catch (PolicyException e) {
                 fail(task.policy.policy(), task, e, failures);
             }

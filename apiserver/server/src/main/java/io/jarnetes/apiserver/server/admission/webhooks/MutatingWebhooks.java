@@ -11,7 +11,7 @@ import io.jarnetes.apiserver.server.admission.matching.VersionedRequest;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.reviews.HookException;
 import io.jarnetes.apiserver.server.trace.RequestListener;
-import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
@@ -129,7 +129,7 @@ final class MutatingWebhooks implements AdmissionPlugin {
         request.attributes()
                 .annotations()
                 .accept(PATCH + at, patch.put("patchType", type).toString());
-        boolean other = !Meta.semanticallyEqual(request.object(), changed);
+        boolean other = !Semantic.equal(request.object(), changed);
         matcher.replace(request.attributes(), changed);
         return other;
     }

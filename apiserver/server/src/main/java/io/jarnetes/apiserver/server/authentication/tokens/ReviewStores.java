@@ -51,7 +51,7 @@ public final class ReviewStores {
                 RequestContext context, String name, ObjectNode review, AdmissionHook admission) {
             admission.mutate(review, null);
             admission.validate(review, null);
-            Trees.child(review, "metadata")
+            review.putObject("metadata")
                     .put(
                             "creationTimestamp",
                             clock.instant().truncatedTo(ChronoUnit.SECONDS).toString());
@@ -74,7 +74,7 @@ public final class ReviewStores {
             }
             admission.validate(review, null);
             List<String> asked = Trees.texts(review, "spec", "audiences");
-            ObjectNode status = Trees.object();
+            ObjectNode status = Trees.child(review, "status").without("authenticated");
             try {
                 Optional<Authentication> found =
                         tokens.authenticate(
@@ -83,18 +83,16 @@ public final class ReviewStores {
                 if (found.isPresent()) {
                     status.put("authenticated", true);
                     status.set("user", found.get().user().authenticated().toTree());
-                    if (!found.get().audiences().isEmpty()) {
-                        found.get().audiences().forEach(status.putArray("audiences")::add);
-                    }
+                    found.get().audiences().forEach(status.putArray("audiences")::add);
                 } else {
-                    status.putObject("user");
+
                     status.put("error", AuthenticationException.badToken(null).getMessage());
                 }
             } catch (AuthenticationException e) {
-                status.putObject("user");
+
                 status.put("error", AuthenticationException.badToken(e).getMessage());
             }
-            review.set("status", status);
+
             return review;
         }
     }

@@ -150,6 +150,7 @@ public record EmbeddedObjects(TreeCodec codec) {
             if (Meta.name(object).isEmpty()) {
                 Meta.of(object).put("name", "unnamed");
             }
+            MetaValidation.prefix(object, NameRule.PATH_SEGMENT, errors);
             MetaValidation.validate(
                     object, !Meta.namespace(object).isEmpty(), NameRule.PATH_SEGMENT, errors);
         } catch (DecodeException e) {

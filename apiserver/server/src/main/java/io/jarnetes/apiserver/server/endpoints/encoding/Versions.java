@@ -8,6 +8,7 @@ import io.jarnetes.apiserver.server.storage.StoredObject;
 import io.jarnetes.apiserver.server.storage.codec.VersionConverter;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -45,7 +46,16 @@ public final class Versions {
 
     /** Converts from the request's version to the store's. */
     public ObjectNode toHub(ObjectNode object) {
-        return same() ? object : converter.convert(object, hub);
+        if (same()) {
+            return object;
+        }
+        // An empty list of managers resets them, so the conversion must not drop it.
+        JsonNode managers = object.path("metadata").path("managedFields");
+        ObjectNode converted = converter.convert(object, hub);
+        if (managers.isArray()) {
+            converted.withObjectProperty("metadata").set("managedFields", managers);
+        }
+        return converted;
     }
 
     /** Converts from the store's version to the request's; a Status isn't changed. */

@@ -36,10 +36,13 @@ public final class DefinitionRules {
                         .filter(JsonNode::isObject)
                         .toList();
         JsonNode spec = definition.path("spec");
-        String name = Meta.name(definition);
-        if (old == null
-                && !name.equals(Trees.text(spec, "names", "plural") + "." + text(spec, "group"))) {
-            errors.invalid("metadata.name", name, "must be spec.names.plural+\".\"+spec.group");
+        String name = Trees.text(spec, "names", "plural") + "." + text(spec, "group");
+        for (String field : List.of("generateName", "name")) {
+            String given = Meta.text(definition, field);
+            if (old == null && !given.isEmpty() && !given.equals(name)) {
+                errors.invalid(
+                        "metadata." + field, given, "must be spec.names.plural+\".\"+spec.group");
+            }
         }
         List<FieldError> found = spec(spec, stored, defaults);
         if (old != null && !found.isEmpty()) {

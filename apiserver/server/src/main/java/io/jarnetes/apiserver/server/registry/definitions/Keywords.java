@@ -28,6 +28,7 @@ public final class Keywords {
     private static final Set<String> POINTERS =
             Set.of(
                     "default",
+                    "dependencies",
                     "example",
                     "items",
                     "not",

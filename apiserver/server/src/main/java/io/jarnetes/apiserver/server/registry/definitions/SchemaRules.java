@@ -73,7 +73,7 @@ record SchemaRules(List<JsonNode> stored, SchemaCheck defaults, FieldErrors erro
             errors.invalid(at + ".type", type, "only \"object\" is allowed as the type" + when);
         } else if (schema.propertyNames().stream()
                 .anyMatch(name ->
-                        Keywords.has(schema, name)
+                        (Keywords.has(schema, name) || schema.get(name).isContainer())
                                 && !allowed.contains(InternalVersions.goName(name)))) {
             errors.invalid(
                     at,

@@ -41,7 +41,7 @@ public final class ClaimRules {
 
     public static void templateUpdate(Field template, JsonNode old) {
         template(template);
-        template.at("spec").unchanged(old.path("spec"), "ResourceClaimTemplateSpec");
+        template.at("spec").unchanged(old.path("spec"), "resource.v1.ResourceClaimTemplateSpec");
     }
 
     public static void claim(Field claim) {
@@ -53,7 +53,7 @@ public final class ClaimRules {
     }
 
     public static void claimUpdate(Field claim, JsonNode old) {
-        claim.at("spec").unchanged(old.path("spec"), "ResourceClaimSpec");
+        claim.at("spec").unchanged(old.path("spec"), "resource.v1.ResourceClaimSpec");
     }
 
     /** {@code REQUEST} and {@code REQUEST/ALTERNATIVE} for all requests of a claim. */

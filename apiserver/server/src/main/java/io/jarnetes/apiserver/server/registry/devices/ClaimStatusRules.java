@@ -77,7 +77,7 @@ public final class ClaimStatusRules {
         }
         JsonNode before = old.at("/status/allocation");
         if (allocation.set() && before.isObject()) {
-            allocation.unchanged(before, "AllocationResult");
+            allocation.unchanged(before, "resource.v1.AllocationResult");
         } else {
             allocation(allocation, ClaimRules.requestNames(claim.value()));
         }

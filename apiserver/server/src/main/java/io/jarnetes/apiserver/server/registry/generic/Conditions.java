@@ -61,6 +61,12 @@ final class Conditions {
         Meta.of(object).remove("resourceVersion");
     }
 
+    static void checkReadable(String version) {
+        if (!version.chars().allMatch(Character::isDigit)) {
+            throw ApiException.unclassified(GoStrconv.syntaxError("ParseUint", version));
+        }
+    }
+
     /** Checks the new state against the stored one, and sets the resourceVersion. */
     static void checkUpdate(ResourceInfo info, ObjectNode object, ObjectNode old) {
         String name = Meta.name(old);
@@ -76,9 +82,7 @@ final class Conditions {
             }
             Meta.of(object).put("resourceVersion", current);
         } else if (!version.equals(current)) {
-            if (!version.chars().allMatch(Character::isDigit)) {
-                throw ApiException.unclassified(GoStrconv.syntaxError("ParseUint", version));
-            }
+            checkReadable(version);
             throw ApiException.conflict(info.resource(), name, ApiException.OBJECT_MODIFIED);
         }
     }

@@ -101,6 +101,12 @@ final class DisabledFields {
         return of(resource, paths.toArray(new String[0]));
     }
 
+    /** Whether upstream compares the objects for a new generation before it drops the fields. */
+    static boolean raiseGeneration(GroupResource resource) {
+        return List.of("endpointslices.discovery.k8s.io", "resourceslices.resource.k8s.io")
+                .contains(resource.toString());
+    }
+
     /**
      * @param old null for a new object
      */

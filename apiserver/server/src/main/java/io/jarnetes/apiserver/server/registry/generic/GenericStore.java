@@ -10,6 +10,7 @@ import io.jarnetes.apiserver.server.registry.Environment;
 import io.jarnetes.apiserver.server.registry.ListOptions;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Reservation;
+import io.jarnetes.apiserver.server.registry.SentMetadata;
 import io.jarnetes.apiserver.server.registry.Store;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.UpdateFunction;
@@ -89,10 +90,11 @@ public final class GenericStore implements Store {
         environment.defaulting().apply(object);
         preparation.matchNamespace(context, object);
         preparation.checkOpen(object);
-        Preparation.wipeSystemFields(object);
+        SentMetadata.wipeSystemFields(object);
         preparation.noteWriter(context, object, null, "");
         admission.mutate(object, null);
         preparation.matchNamespace(context, object);
+        SentMetadata.wipeSystemFields(object);
         preparation.systemFields(object);
         String base = Meta.text(object, "generateName");
         boolean generated = Meta.name(object).isEmpty() && !base.isEmpty();
@@ -140,10 +142,7 @@ public final class GenericStore implements Store {
                         if (existing != null) {
                             throw StorageErrors.exists(info.resource(), name, existing);
                         }
-                        // A real create returns the object as it is read back, with derived fields
-                        // filled in.
-                        environment.defaulting().apply(object);
-                        return storage.asRead(object);
+                        return updater.asRead(object);
                     }
                     Conditions.checkCreate(object);
                     try {

@@ -1,7 +1,6 @@
 package io.jarnetes.apiserver.server.registry.generic;
 
 import io.jarnetes.apiserver.schema.GroupResource;
-import io.jarnetes.apiserver.server.registry.validation.NameRule;
 import java.util.Map;
 import java.util.Set;
 
@@ -18,7 +17,7 @@ import java.util.Set;
  *     resources and their definitions have finer rules for that
  */
 public record KindTraits(
-        NameRule nameRule,
+        MetadataRules metadata,
         Generation generation,
         boolean createOnUpdate,
         boolean unconditionalUpdate,
@@ -43,30 +42,18 @@ public record KindTraits(
         FIXED,
         /** Changes of spec. */
         SPEC,
+
         /** Changes of spec; a new object has no generation. */
         RAISED,
         /** Changes of spec or annotations. */
         SPEC_AND_ANNOTATIONS,
         /** Changes of anything except metadata and status. */
         BODY,
+        /** Like {@link #BODY}, but an empty list or map differs from an absent one. */
+        EXACT_BODY,
         /** Changes of anything except metadata and status, or of labels. */
         BODY_AND_LABELS
     }
-
-    private static final Set<String> LABEL_NAMES =
-            Set.of("namespaces", "services", "statefulsets.apps");
-    private static final Set<String> PATH_NAMES =
-            Set.of(
-                    "roles.rbac.authorization.k8s.io",
-                    "rolebindings.rbac.authorization.k8s.io",
-                    "clusterroles.rbac.authorization.k8s.io",
-                    "clusterrolebindings.rbac.authorization.k8s.io",
-                    "apiservices.apiregistration.k8s.io",
-                    "certificatesigningrequests.certificates.k8s.io",
-                    "ipaddresses.networking.k8s.io",
-                    "poddisruptionbudgets.policy",
-                    // Events are named after the objects that they are about.
-                    "events");
 
     private static final Map<String, Generation> GENERATIONS =
             Map.ofEntries(
@@ -81,7 +68,7 @@ public record KindTraits(
                     Map.entry("cronjobs.batch", Generation.SPEC),
                     Map.entry("ingresses.networking.k8s.io", Generation.SPEC),
                     Map.entry("ingressclasses.networking.k8s.io", Generation.SPEC),
-                    Map.entry("networkpolicies.networking.k8s.io", Generation.SPEC),
+                    Map.entry("networkpolicies.networking.k8s.io", Generation.EXACT_BODY),
                     Map.entry("poddisruptionbudgets.policy", Generation.SPEC),
                     Map.entry("endpointslices.discovery.k8s.io", Generation.BODY_AND_LABELS),
                     Map.entry("priorityclasses.scheduling.k8s.io", Generation.FIXED),
@@ -107,10 +94,10 @@ public record KindTraits(
                             Generation.SPEC),
                     Map.entry(
                             "validatingwebhookconfigurations.admissionregistration.k8s.io",
-                            Generation.BODY),
+                            Generation.EXACT_BODY),
                     Map.entry(
                             "mutatingwebhookconfigurations.admissionregistration.k8s.io",
-                            Generation.BODY));
+                            Generation.EXACT_BODY));
 
     private static final Set<String> CREATE_ON_UPDATE =
             Set.of(
@@ -177,7 +164,7 @@ public record KindTraits(
     /** The traits of custom resources. */
     public static final KindTraits CUSTOM =
             new KindTraits(
-                    NameRule.SUBDOMAIN,
+                    MetadataRules.CUSTOM,
                     Generation.FIXED, // raised by their strategy
                     false,
                     false,
@@ -189,12 +176,8 @@ public record KindTraits(
     /** The traits of a built-in resource. */
     public static KindTraits of(GroupResource resource) {
         String name = resource.toString();
-        NameRule rule =
-                LABEL_NAMES.contains(name)
-                        ? NameRule.LABEL
-                        : PATH_NAMES.contains(name) ? NameRule.PATH_SEGMENT : NameRule.SUBDOMAIN;
         return new KindTraits(
-                rule,
+                MetadataRules.of(resource),
                 GENERATIONS.getOrDefault(name, Generation.NONE),
                 CREATE_ON_UPDATE.contains(name),
                 !CONDITIONAL_UPDATE.contains(name),

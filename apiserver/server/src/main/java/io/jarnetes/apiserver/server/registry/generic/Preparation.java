@@ -1,26 +1,24 @@
 package io.jarnetes.apiserver.server.registry.generic;
 
+import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.server.cel.NewExpressions;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.Environment;
 import io.jarnetes.apiserver.server.registry.RequestContext;
+import io.jarnetes.apiserver.server.registry.SentMetadata;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.generic.KindTraits.Generation;
 import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
 import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Upstream's {@code BeforeCreate} and {@code BeforeUpdate} for one resource. */
 final class Preparation {
-
-    private static final String OTHER_NAMESPACE =
-            "the namespace of the provided object does not match the namespace sent on the request";
 
     private final ResourceInfo info;
     private final Strategy strategy;
@@ -32,20 +30,8 @@ final class Preparation {
         this.environment = environment;
     }
 
-    /**
-     * Matches the object's namespace with that of the request; cluster-scoped objects have none.
-     */
     void matchNamespace(RequestContext context, ObjectNode object) {
-        ObjectNode metadata = Meta.of(object);
-        String given = Meta.namespace(object);
-        String wanted = info.namespaced() ? context.namespace() : "";
-        if (wanted.isEmpty()) {
-            metadata.remove("namespace");
-        } else if (given.isEmpty()) {
-            metadata.put("namespace", wanted);
-        } else if (!given.equals(wanted)) {
-            throw ApiException.badRequest(OTHER_NAMESPACE);
-        }
+        SentMetadata.matchNamespace(info.namespaced() ? context.namespace() : "", object);
     }
 
     /** Refuses a new object if its kind doesn't accept any at the moment. */
@@ -56,21 +42,8 @@ final class Preparation {
         }
     }
 
-    /** Removes the fields that only the server may set, so that admission doesn't trust them. */
-    static void wipeSystemFields(ObjectNode object) {
-        Meta.of(object)
-                .remove(
-                        List.of(
-                                "creationTimestamp",
-                                "uid",
-                                "deletionTimestamp",
-                                "deletionGracePeriodSeconds",
-                                "selfLink"));
-    }
-
-    /** Sets those fields for a new object, whatever admission has put there. */
+    /** Sets the identity of a new object, whatever admission has put there. */
     void systemFields(ObjectNode object) {
-        wipeSystemFields(object);
         Meta.of(object).put("creationTimestamp", environment.now()).put("uid", environment.uid());
     }
 
@@ -84,10 +57,19 @@ final class Preparation {
             @Nullable ObjectNode old,
             String subresource) {
         if (!context.fieldManager().isEmpty()) {
+            // The object has the store's version by now. A Scale or a Binding is another kind.
+            GroupVersionKind own = GroupVersionKind.of(object);
+            GroupVersionKind sent = context.kind();
+            GroupVersionKind kind = sent != null && sent.kind().equals(own.kind()) ? sent : own;
             environment
                     .fieldManager()
                     .noteUpdate(
-                            object, old, context.fieldManager(), subresource, environment.now());
+                            kind,
+                            object,
+                            old,
+                            context.fieldManager(),
+                            subresource,
+                            environment.now());
         }
     }
 
@@ -102,8 +84,10 @@ final class Preparation {
         DisabledFields.drop(info.resource(), object, null);
         strategy.prepareForCreate(context, object);
         FieldErrors errors = new FieldErrors();
-        MetaValidation.validate(object, info.namespaced(), info.traits().nameRule(), errors);
-        strategy.validateFinalizers(object, errors);
+        MetadataRules metadata = info.traits().metadata();
+        MetaValidation.prefix(object, metadata.prefix(), errors);
+        MetaValidation.validate(object, info.namespaced(), metadata.name(), errors);
+        validateFinalizers(object, errors);
         NewExpressions.limit(
                 environment.version().minCompatibility(),
                 null,
@@ -122,11 +106,27 @@ final class Preparation {
         if (info.hasStatus()) {
             Meta.copyField(old, object, "status");
         }
+        if (DisabledFields.raiseGeneration(info.resource())) {
+            raiseGeneration(object, old);
+        }
         DisabledFields.drop(info.resource(), object, old);
         strategy.prepareForUpdate(context, object, old);
         raiseGeneration(object, old);
-        finishUpdate(context, object, old, strategy::validateUpdate);
+        finishUpdate(context, object, old, this::validateUpdate);
         strategy.warnings(object, old).forEach(context.warnings());
+    }
+
+    private void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
+        if (info.traits().metadata().prefixInUpdates()) {
+            MetaValidation.prefix(object, info.traits().metadata().prefix(), errors);
+        }
+        strategy.validateUpdate(object, old, errors);
+    }
+
+    private void validateFinalizers(ObjectNode object, FieldErrors errors) {
+        if (!info.traits().metadata().anyFinalizer()) {
+            MetaValidation.validateFinalizers(object, errors);
+        }
     }
 
     /** Restores the server's own metadata, and refuses an update that is invalid. */
@@ -135,7 +135,7 @@ final class Preparation {
         UpdateRules rules =
                 (now, before, found) -> {
                     MetaValidation.validateUpdate(now, before, found);
-                    strategy.validateFinalizers(now, found);
+                    validateFinalizers(now, found);
                     NewExpressions.limit(
                             environment.version().minCompatibility(),
                             before,
@@ -148,8 +148,16 @@ final class Preparation {
         refuse(object, errors);
     }
 
+    /**
+     * Sets the defaults that upstream's next read would. A write to a subresource needs them again,
+     * because some come from the parts that were restored, as a Job's labels from its template.
+     */
+    void restoreDefaults(ObjectNode object) {
+        environment.defaulting().apply(object);
+    }
+
     private static void keepSystemFields(ObjectNode metadata, ObjectNode before) {
-        metadata.remove("selfLink");
+
         if (metadata.path("uid").asString("").isEmpty()) {
             Meta.copyField(before, metadata, "uid");
         }
@@ -167,10 +175,10 @@ final class Preparation {
         boolean raise =
                 switch (info.traits().generation()) {
                     case NONE, FIXED -> false;
-                    case SPEC, RAISED ->
-                            !Meta.semanticallyEqual(object.get("spec"), old.get("spec"));
+                    case SPEC, RAISED -> !Semantic.equalIn("spec", object, old);
+                    case EXACT_BODY -> !Trees.same(body(object), body(old));
                     case SPEC_AND_ANNOTATIONS ->
-                            !Meta.semanticallyEqual(object.get("spec"), old.get("spec"))
+                            !Semantic.equalIn("spec", object, old)
                                     || !Meta.annotations(object).equals(Meta.annotations(old));
                     case BODY -> bodyChanged(object, old);
                     case BODY_AND_LABELS ->
@@ -183,18 +191,11 @@ final class Preparation {
     }
 
     private static boolean bodyChanged(ObjectNode object, ObjectNode old) {
-        return !Meta.semanticallyEqual(body(object), body(old));
+        return !Semantic.equal(body(object), body(old));
     }
 
     private static ObjectNode body(ObjectNode object) {
-        ObjectNode body = Trees.object();
-        for (Map.Entry<String, JsonNode> each : object.properties()) {
-            switch (each.getKey()) {
-                case "metadata", "status", "kind", "apiVersion" -> {}
-                default -> body.set(each.getKey(), each.getValue());
-            }
-        }
-        return body;
+        return Trees.object().setAll(object).without(List.of("metadata", "status"));
     }
 
     private void refuse(ObjectNode object, FieldErrors errors) {

@@ -50,6 +50,14 @@ public final class StatusStore implements Store {
         return new StatusStore(store, "status", (context, object, old) -> keepBody(object, old));
     }
 
+    /** Restores all but the status and the record of who wrote it. */
+    public static void onlyStatus(RequestContext context, ObjectNode object, ObjectNode old) {
+        keepBody(object, old);
+        Meta.of(object)
+                .retain("managedFields")
+                .setAll(Meta.of(old).deepCopy().remove(List.of("managedFields")));
+    }
+
     /** Restores the metadata that users write. */
     public static void keepMetadata(ObjectNode object, ObjectNode old) {
         for (String field :
@@ -58,6 +66,7 @@ public final class StatusStore implements Store {
                         "annotations",
                         "finalizers",
                         "ownerReferences",
+                        "selfLink",
                         "deletionTimestamp")) {
             Meta.copyField(Meta.of(old), Meta.of(object), field);
         }
@@ -99,6 +108,7 @@ public final class StatusStore implements Store {
         restriction.apply(context, object, old);
         DisabledFields.drop(resource(), object, old);
         store.preparation().finishUpdate(context, object, old, rules);
+        store.preparation().restoreDefaults(object);
         if (subresource.equals("status")) {
             store.strategy().statusWarnings(object).forEach(context.warnings());
         }

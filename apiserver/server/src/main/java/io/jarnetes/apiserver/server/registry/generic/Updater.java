@@ -135,9 +135,11 @@ final class Updater {
         environment.defaulting().apply(object);
         preparation.matchNamespace(context, object);
         Conditions.checkUid(info, name, object, null, key);
+        // There is no object yet, so any version will do that can be read.
+        Conditions.checkReadable(Meta.resourceVersion(object));
         Meta.of(object).remove("resourceVersion");
         preparation.checkOpen(object);
-        Preparation.wipeSystemFields(object);
+
         preparation.noteWriter(context, object, null, "");
         admission.mutate(object, null);
         preparation.matchNamespace(context, object);
@@ -146,7 +148,7 @@ final class Updater {
         preparation.beforeCreate(context, object);
         admission.validate(object, null);
         return context.dryRun()
-                ? new UpdateStep.Keep(storage.asRead(object))
+                ? new UpdateStep.Keep(asRead(object))
                 : new UpdateStep.Write(object, ttlSeconds);
     }
 
@@ -177,11 +179,17 @@ final class Updater {
         before.apply(context, object, old);
         admission.validate(object, old);
         if (context.dryRun()) {
-            return new UpdateStep.Keep(storage.asRead(object));
+            return new UpdateStep.Keep(asRead(object));
         }
         return finished(object, old)
                 ? new UpdateStep.Remove(object, true)
                 : new UpdateStep.Write(object, ttlSeconds);
+    }
+
+    /** The answer to a dry run: the object as it would be read back, with derived fields. */
+    ObjectNode asRead(ObjectNode object) {
+        environment.defaulting().apply(object);
+        return storage.asRead(object);
     }
 
     /**

@@ -7,6 +7,7 @@ import io.jarnetes.apiserver.server.errors.ApiStatus;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
 import io.jarnetes.apiserver.server.registry.RequestContext;
+import io.jarnetes.apiserver.server.registry.SentMetadata;
 import io.jarnetes.apiserver.server.registry.Store;
 import io.jarnetes.apiserver.server.registry.generic.GenericStore;
 import io.jarnetes.apiserver.server.tree.Meta;
@@ -41,6 +42,11 @@ final class BindingStore implements Store {
         }
         if (pod.isEmpty()) {
             throw ApiException.badRequest("Name parameter required.");
+        }
+        SentMetadata.matchNamespace(context.namespace(), binding);
+        if (name.isEmpty()) {
+            // Only pods/binding takes the Binding's UID as a precondition.
+            SentMetadata.wipeSystemFields(binding);
         }
         admission.mutate(binding, null);
         check(binding, pod);

@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.registry.kinds;
 
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
 import io.jarnetes.kubemodel.syntax.NameRules;
@@ -34,6 +35,14 @@ final class ConfigMapStrategy implements Strategy {
         }
         if (bytes > MAX_BYTES) {
             errors.add(FieldError.tooLong("[]", MAX_BYTES));
+        }
+    }
+
+    /** Upstream gives every ConfigMap an empty {@code data}, so sending one changes nothing. */
+    @Override
+    public void prepareForUpdate(RequestContext context, ObjectNode map, ObjectNode old) {
+        if (map.path("data").isEmpty()) {
+            map.remove("data");
         }
     }
 

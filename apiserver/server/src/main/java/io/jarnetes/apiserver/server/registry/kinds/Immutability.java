@@ -1,7 +1,6 @@
 package io.jarnetes.apiserver.server.registry.kinds;
 
 import io.jarnetes.apiserver.server.errors.FieldErrors;
-import io.jarnetes.apiserver.server.tree.Meta;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -20,7 +19,8 @@ final class Immutability {
             errors.forbidden("immutable", MESSAGE);
         }
         for (String field : fields) {
-            if (!Meta.semanticallyEqual(object.get(field), old.get(field))) {
+            // Upstream compares these exactly, so an empty map differs from none.
+            if (!object.path(field).equals(old.path(field))) {
                 errors.forbidden(field, MESSAGE);
             }
         }

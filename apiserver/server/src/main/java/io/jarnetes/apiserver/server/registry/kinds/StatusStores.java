@@ -7,6 +7,8 @@ import io.jarnetes.apiserver.server.registry.devices.ClaimStatusRules;
 import io.jarnetes.apiserver.server.registry.generic.GenericStore;
 import io.jarnetes.apiserver.server.registry.generic.StatusStore;
 import io.jarnetes.apiserver.server.registry.pods.PodStrategy;
+import io.jarnetes.apiserver.server.registry.rules.NodeRules;
+import io.jarnetes.apiserver.server.registry.workloads.WorkloadStrategy;
 import io.jarnetes.apiserver.server.tree.Meta;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -19,8 +21,6 @@ final class StatusStores {
     private static final Set<String> ONLY_STATUS =
             Set.of(
                     "apiservices",
-                    "flowschemas",
-                    "prioritylevelconfigurations",
                     "servicecidrs",
                     "validatingadmissionpolicies",
                     "volumeattachments");
@@ -31,6 +31,20 @@ final class StatusStores {
         return switch (name.toString()) {
             case "persistentvolumes" -> new StatusStore(store, "status", VolumePhases.changed(now));
             case "pods" -> new StatusStore(store, "status", PodStrategy::restrictStatus);
+            case "daemonsets.apps" ->
+                    new StatusStore(store, "status", WorkloadStrategy::restrictDaemonSetStatus);
+            case "flowschemas.flowcontrol.apiserver.k8s.io",
+                    "prioritylevelconfigurations.flowcontrol.apiserver.k8s.io" ->
+                    new StatusStore(store, "status", StatusStore::onlyStatus);
+
+            case "nodes" ->
+                    new StatusStore(
+                            store,
+                            "status",
+                            (context, node, old) -> {
+                                StatusStore.keepBody(node, old);
+                                NodeRules.fillAllocatable(node);
+                            });
             case "deployments.apps" ->
                     new StatusStore(store, "status", StatusStores::keepBodyAndLabels);
 

@@ -28,7 +28,17 @@ public final class BuiltInKinds implements ManagedKinds {
     @Override
     public List<String> ignored(GroupVersionKind kind, String subresource) {
         return switch (subresource) {
-            case "", "finalize", "ephemeralcontainers", "resize" -> List.of("status");
+            case "" ->
+                    switch (kind.kind()) {
+                        case "TokenReview",
+                                "SubjectAccessReview",
+                                "LocalSubjectAccessReview",
+                                "SelfSubjectAccessReview" ->
+                                List.of();
+                        case "CertificateSigningRequest" -> List.of("spec", "status");
+                        default -> List.of("status");
+                    };
+            case "finalize" -> List.of("status");
             case "status" -> besideStatus(kind.kind());
             case "approval" -> List.of("spec", "status.certificate");
             default -> List.of();

@@ -2,10 +2,12 @@ package io.jarnetes.apiserver.server.registry.managedfields;
 
 import io.jarnetes.apiserver.schema.FieldSchema;
 import io.jarnetes.apiserver.schema.FieldSchema.ListType;
+import io.jarnetes.apiserver.schema.FieldSchema.MapType;
 import io.jarnetes.apiserver.schema.FieldSchema.Presence;
 import io.jarnetes.apiserver.schema.ScalarType;
 import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.TypeSchema;
+import io.jarnetes.kubemodel.Trees;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -59,13 +61,24 @@ record BuiltInShape(
     public Form map() {
         return switch (layer) {
             case LIST -> Form.NONE;
-            case MAP, MAP_OF_LISTS -> Form.of(field.atomic());
-            case SINGLE ->
-                    struct == null
-                            ? Form.NONE
-                            : Form.of(
-                                    struct.atomic() || (field.atomic() && field.shape() == layer));
+            case MAP, MAP_OF_LISTS -> Form.of(field.mapType() == MapType.ATOMIC);
+            case SINGLE -> struct == null ? Form.NONE : Form.of(isAtomic(struct));
         };
+    }
+
+    /** A field's own map type wins over that of its struct. */
+    private boolean isAtomic(TypeSchema type) {
+        MapType own = field.shape() == layer ? field.mapType() : MapType.NONE;
+        return own == MapType.NONE ? type.atomic() : own == MapType.ATOMIC;
+    }
+
+    @Override
+    public boolean omits(JsonNode value) {
+        boolean empty =
+                layer == FieldSchema.Shape.SINGLE
+                        ? field.type() == ScalarType.BYTES && Trees.unset(value)
+                        : value.isEmpty();
+        return empty && layer == field.shape() && field.presence() != Presence.ALWAYS;
     }
 
     @Override
@@ -99,13 +112,13 @@ record BuiltInShape(
         return field.listType() == ListType.MAP ? field.mapKeys() : List.of();
     }
 
-    /** A port's protocol is TCP; keys without a declared default have their type's zero value. */
+    /** A port's protocol is TCP; other keys have their type's zero value if Go always writes it. */
     @Override
     public @Nullable JsonNode defaultValue() {
         if (field.defaultValue() != null) {
             return JsonMapper.shared().readTree(field.defaultValue());
         }
-        if (field.presence() == Presence.POINTER || field.presence() == Presence.NULLABLE) {
+        if (field.presence() != Presence.ALWAYS) {
             return null;
         }
         return switch (field.type()) {

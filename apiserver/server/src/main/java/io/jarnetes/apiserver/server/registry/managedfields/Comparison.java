@@ -20,10 +20,18 @@ final class Comparison {
     private final FieldSet written = new FieldSet();
     private final FieldSet removed = new FieldSet();
 
-    private Comparison() {}
+    private final boolean typed;
 
-    static Comparison of(Shape shape, ObjectNode before, ObjectNode after) {
-        Comparison comparison = new Comparison();
+    private Comparison(boolean typed) {
+        this.typed = typed;
+    }
+
+    /**
+     * @param typed whether upstream has decoded the new state into Go's types, which drop most
+     *     empty lists and maps. It compares the result of an apply before it decodes it.
+     */
+    static Comparison of(Shape shape, ObjectNode before, ObjectNode after, boolean typed) {
+        Comparison comparison = new Comparison(typed);
         comparison.map(shape, before, after);
         return comparison;
     }
@@ -52,9 +60,27 @@ final class Comparison {
                         || (before.isEmpty() && after.isEmpty());
         if (after.isMissingNode()) {
             removed.insert(path);
-        } else if (whole && !Trees.same(before, after)) {
+        } else if (whole && !same(shape, before, after)) {
             written.insert(path);
         }
+    }
+
+    /** Upstream compares an atomic struct by the fields that Go writes, and a list exactly. */
+    private boolean same(Shape shape, JsonNode before, JsonNode after) {
+        if (!typed || !(shape instanceof BuiltInShape) || !before.isObject() || !after.isObject()) {
+            return Trees.same(before, after);
+        }
+        for (String name : after.propertyNames()) {
+            Shape child = shape.child(name);
+            if (!same(child, before.path(name), present(child, after.path(name)))) {
+                return false;
+            }
+        }
+        return after.propertyNames().containsAll(before.propertyNames());
+    }
+
+    private JsonNode present(Shape shape, JsonNode value) {
+        return typed && shape.omits(value) ? MissingNode.getInstance() : value;
     }
 
     private void map(Shape shape, JsonNode before, JsonNode after) {
@@ -72,8 +98,9 @@ final class Comparison {
         // An update leaves most of an object alone, and equality is much cheaper to find than
         // differences. Only types bound the depth, and so how often a subtree is compared.
         if (parent instanceof Untyped || !before.equals(after)) {
+            Shape shape = parent.child(name);
             path.add("f:" + name);
-            node(parent.child(name), before, after);
+            node(shape, before, present(shape, after));
             path.removeLast();
         }
     }

@@ -49,7 +49,7 @@ final class LastApplied {
                 || !TypedConfig.errors(shape, last).isEmpty()) {
             return new FieldSet();
         }
-        Comparison differences = Comparison.of(shape, last, live);
+        Comparison differences = Comparison.of(shape, last, live, false);
         return AppliedSet.of(shape, last).minus(differences.written()).minus(differences.removed());
     }
 

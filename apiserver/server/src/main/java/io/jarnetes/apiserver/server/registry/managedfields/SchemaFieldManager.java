@@ -43,28 +43,30 @@ public final class SchemaFieldManager implements FieldManager {
 
     @Override
     public void noteUpdate(
+            GroupVersionKind kind,
             ObjectNode object,
             @Nullable ObjectNode old,
             String manager,
             String subresource,
             String at) {
-        Target target = new Target(kinds, GroupVersionKind.of(object), subresource);
+        Target target = new Target(kinds, kind, subresource);
         List<ManagedEntry> entries = entries(object, old, subresource);
-        ObjectNode before = ManagedEntry.without(old == null ? blank(target.kind()) : old);
-        ObjectNode after = ManagedEntry.without(object);
+        ObjectNode before = target.sent(ManagedEntry.without(old == null ? blank(kind) : old));
+        ObjectNode after = target.sent(ManagedEntry.without(object));
         // If nobody has tracked the object's fields so far, only an apply begins to.
         boolean tracked = old == null || !entries.isEmpty();
         if (!tracked || !fits(target, after) || !fits(target, before)) {
             ManagedEntry.write(object, List.of());
             return;
         }
-        if (old == null && target.kind().equals(DAEMON_SET)) {
+        if (target.kind().equals(DAEMON_SET)) {
             after = countingTemplates(after);
         }
         try {
             List<ManagedEntry> current = target.current(entries, before);
             ManagedEntry.write(
-                    object, updated(target, current, target.changes(before, after), manager, at));
+                    object,
+                    updated(target, current, target.changes(before, after, true), manager, at));
         } catch (ApiException e) {
             // The object can't be read in a manager's version. As upstream, give up the tracking,
             // not the write.
@@ -102,20 +104,21 @@ public final class SchemaFieldManager implements FieldManager {
     }
 
     /**
-     * Adds the annotation that upstream's conversion to apps/v1 always writes, so that the writer
-     * of a new object owns it.
+     * Adds the annotation that upstream's conversion to apps/v1 always writes, so that a writer who
+     * leaves it out owns it.
      */
     private static ObjectNode countingTemplates(ObjectNode set) {
         ObjectNode metadata = Meta.of(set).deepCopy();
-        Trees.child(metadata, "annotations").put("deprecated.daemonset.template.generation", "0");
+        Trees.child(metadata, "annotations")
+                .putIfAbsent("deprecated.daemonset.template.generation", set.stringNode("0"));
         ObjectNode copy = set.objectNode().setAll(set);
         copy.set("metadata", metadata);
         return copy;
     }
 
     /**
-     * The entries that the writer sent; a single empty one resets them. The stored ones count
-     * instead for a subresource, and if the writer's can't be read.
+     * The entries that the writer sent; an empty list or a single empty entry resets them. The
+     * stored ones count instead for a subresource, and if the writer's can't be read.
      */
     private static List<ManagedEntry> entries(
             ObjectNode object, @Nullable ObjectNode old, String subresource) {

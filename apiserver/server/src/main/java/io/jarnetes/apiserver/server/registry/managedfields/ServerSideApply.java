@@ -79,7 +79,7 @@ public final class ServerSideApply {
                             last,
                             Stream.concat(entries.stream(), Stream.of(mine)).toList());
         }
-        Function<String, Comparison> changes = target.changes(before, after);
+        Function<String, Comparison> changes = target.changes(before, after, false);
         if (!force) {
             ApplyConflicts.check(entries, changes, LastApplied.allowed(shape, live, manager));
         }
@@ -111,7 +111,7 @@ public final class ServerSideApply {
             refuse(
                     "failed to create manager for existing fields: failed to convert new object (%s) to smd typed",
                     live, TypedConfig.errorsInObject(target.shape(), live));
-            FieldSet all = target.changes(blank, live).apply(target.version()).written();
+            FieldSet all = target.changes(blank, live, true).apply(target.version()).written();
             entries.add(
                     new ManagedEntry(
                             BEFORE_FIRST_APPLY,

@@ -54,6 +54,11 @@ public interface Shape {
     /** What identifies an item that leaves this key out; null for nothing. */
     @Nullable JsonNode defaultValue();
 
+    /** Whether Go leaves this value of a field out when it writes the object. */
+    default boolean omits(JsonNode value) {
+        return false;
+    }
+
     /** The shape of any field. */
     default Shape child(String name) {
         Shape shape = declared(name);

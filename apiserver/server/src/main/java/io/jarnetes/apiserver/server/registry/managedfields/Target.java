@@ -62,20 +62,27 @@ record Target(ManagedKinds kinds, GroupVersionKind kind, String subresource) {
         return converted;
     }
 
+    /** The object in the request's version. */
+    ObjectNode sent(ObjectNode object) {
+        return in(version(), object, "");
+    }
+
     private boolean isBuiltIn() {
         return shape() instanceof BuiltInShape;
     }
 
     /**
      * The entries, adapted to the present schemas. A built-in kind loses those of versions that no
-     * longer exist.
+     * longer exist, and an Event those of its other API group, as upstream's does.
      *
      * @throws ApiException if a custom resource can't be read in the version of each entry
      */
     List<ManagedEntry> current(List<ManagedEntry> entries, ObjectNode live) {
         List<ManagedEntry> current = new ArrayList<>(entries);
         if (isBuiltIn()) {
-            current.removeIf(each -> !(shape(each.apiVersion()) instanceof BuiltInShape));
+            current.removeIf(each ->
+                    !kindIn(each.apiVersion()).group().equals(kind.group())
+                            || !(shape(each.apiVersion()) instanceof BuiltInShape));
             return current;
         }
         Set<String> checked = new HashSet<>();
@@ -110,8 +117,12 @@ record Target(ManagedKinds kinds, GroupVersionKind kind, String subresource) {
         return fields.dropSystemFields();
     }
 
-    /** The changes of a write by version; each is computed once, when it is first needed. */
-    Function<String, Comparison> changes(ObjectNode before, ObjectNode after) {
+    /**
+     * The changes of a write by version; each is computed once, when it is first needed.
+     *
+     * @param typed see {@link Comparison#of}
+     */
+    Function<String, Comparison> changes(ObjectNode before, ObjectNode after, boolean typed) {
         Map<String, Comparison> known = new HashMap<>();
         return wanted ->
                 known.computeIfAbsent(
@@ -121,7 +132,8 @@ record Target(ManagedKinds kinds, GroupVersionKind kind, String subresource) {
                                     Comparison.of(
                                             shape(version),
                                             in(version, before, "failed to convert old object: "),
-                                            in(version, after, "failed to convert new object: "));
+                                            in(version, after, "failed to convert new object: "),
+                                            typed);
                             restrict(changes.written());
                             restrict(changes.removed());
                             return changes;

@@ -30,11 +30,33 @@ final class TypedConfig {
     }
 
     /**
-     * The errors in a whole object, whose lists may have duplicates. Built-in kinds always fit,
-     * because they were decoded by their type.
+     * The errors in a whole object, whose lists may have duplicates. Built-in kinds were decoded by
+     * their type, so they fit unless an item has lost its keys.
      */
     static String errorsInObject(Shape shape, ObjectNode object) {
-        return shape instanceof BuiltInShape ? "" : new TypedConfig(false).text(shape, object);
+        boolean fits = shape instanceof BuiltInShape && itemsHaveKeys(shape, object);
+        return fits ? "" : new TypedConfig(false).text(shape, object);
+    }
+
+    /** Every write checks this, so it skips scalars and atomic parts. */
+    private static boolean itemsHaveKeys(Shape shape, JsonNode node) {
+        if (shape.kind(node) == Shape.Kind.LEAF) {
+            return true;
+        }
+        for (Map.Entry<String, JsonNode> each : node.properties()) {
+            JsonNode value = each.getValue();
+            if (!value.isEmpty() && !itemsHaveKeys(shape.child(each.getKey()), value)) {
+                return false;
+            }
+        }
+        for (int i = 0; node.isArray() && i < node.size(); i++) {
+            JsonNode item = node.get(i);
+            if (!PathElements.refusal(shape, item).isEmpty()
+                    || !itemsHaveKeys(shape.item(), item)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private String text(Shape shape, ObjectNode object) {

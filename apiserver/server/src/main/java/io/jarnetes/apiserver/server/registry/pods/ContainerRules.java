@@ -93,9 +93,7 @@ final class ContainerRules {
             }
             for (String field : NOT_EPHEMERAL) {
                 JsonNode value = each.path(field);
-                if (value.isArray() || field.equals("resources")
-                        ? !value.isEmpty()
-                        : each.hasNonNull(field)) {
+                if (field.equals("resources") ? !value.isEmpty() : each.hasNonNull(field)) {
                     errors.forbidden(at + "." + field, NOT_FOR_EPHEMERAL);
                 }
             }

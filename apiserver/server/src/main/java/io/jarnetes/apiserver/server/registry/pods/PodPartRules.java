@@ -3,7 +3,7 @@ package io.jarnetes.apiserver.server.registry.pods;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.InternalForm;
-import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
@@ -13,6 +13,8 @@ import tools.jackson.databind.node.ObjectNode;
 public final class PodPartRules {
 
     private static final List<String> LISTS = List.of("containers", "initContainers");
+
+    private static final String ONLY_RESIZABLE = "only cpu and memory resources are mutable";
 
     private PodPartRules() {}
 
@@ -26,7 +28,7 @@ public final class PodPartRules {
                 errors.forbidden(
                         path,
                         "existing ephemeral containers \"" + name + "\" may not be removed\n");
-            } else if (!Meta.semanticallyEqual(before, now)) {
+            } else if (!Semantic.equal("core.v1.EphemeralContainer", before, now)) {
                 errors.forbidden(
                         path,
                         "existing ephemeral containers \""
@@ -65,8 +67,11 @@ public final class PodPartRules {
             resources.forbidden("pod-level resources cannot be removed");
             return;
         }
+        if (resources.set() && resources.empty() && !old.isObject()) {
+            spec.forbidden(ONLY_RESIZABLE);
+        }
         removed(resources, old, "pod-level resource ");
-        if (!Meta.semanticallyEqual(fixed(resources.value()), fixed(old))) {
+        if (!sameFixed(resources.value(), old)) {
             spec.forbidden("only cpu and memory resources are mutable at pod-level");
         }
     }
@@ -84,7 +89,7 @@ public final class PodPartRules {
         int i = 0;
         for (JsonNode container : spec.value().path("containers")) {
             if (!onlyResized(container, old.path("containers").path(i++))) {
-                spec.forbidden("only cpu and memory resources are mutable");
+                spec.forbidden(ONLY_RESIZABLE);
             }
         }
         int j = 0;
@@ -105,7 +110,7 @@ public final class PodPartRules {
                                 Trees.text(each, "restartPolicy").equals("RestartContainer"));
         if (restarts
                 && !Trees.text(old, "restartPolicy").equals("Always")
-                && !Meta.semanticallyEqual(container.value(), old)) {
+                && !Semantic.equal("core.v1.Container", container.value(), old)) {
             container.forbidden(
                     "non-sidecar init containers with a resize policy of RestartContainer cannot be resized");
         }
@@ -155,16 +160,24 @@ public final class PodPartRules {
         }
     }
 
-    /** The subresource has already restored all other fields of the container. */
+    /**
+     * The subresource has already restored all other fields of the container. Upstream loses the
+     * new claims before it compares, so it can't resize a container that has some.
+     */
     private static boolean onlyResized(JsonNode container, JsonNode old) {
-        return Meta.semanticallyEqual(container.get("resizePolicy"), old.get("resizePolicy"))
-                && Meta.semanticallyEqual(
-                        fixed(container.path("resources")), fixed(old.path("resources")));
+        return Semantic.equalIn("core.v1.Container", "resizePolicy", container, old)
+                && sameFixed(
+                        fixed(container.path("resources")).without("claims"),
+                        old.path("resources"));
+    }
+
+    private static boolean sameFixed(JsonNode resources, JsonNode old) {
+        return Semantic.equal("core.v1.ResourceRequirements", fixed(resources), fixed(old));
     }
 
     /** Requests and limits without those that can change. */
-    private static JsonNode fixed(JsonNode resources) {
-        JsonNode copy = resources.deepCopy();
+    private static ObjectNode fixed(JsonNode resources) {
+        ObjectNode copy = resources instanceof ObjectNode own ? own.deepCopy() : Trees.object();
         for (JsonNode list : copy) {
             if (list instanceof ObjectNode amounts) {
                 amounts.remove(RestartRules.RESIZABLE);

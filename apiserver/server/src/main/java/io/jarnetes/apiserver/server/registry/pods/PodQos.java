@@ -13,8 +13,11 @@ public final class PodQos {
 
     public static String of(JsonNode spec) {
         JsonNode podLevel = spec.path("resources");
-        if (present(podLevel)) {
-            return guaranteed(podLevel) ? "Guaranteed" : "Burstable";
+        // Even empty resources of the Pod decide in place of its containers'.
+        if (podLevel.isObject()) {
+            return !present(podLevel)
+                    ? "BestEffort"
+                    : guaranteed(podLevel) ? "Guaranteed" : "Burstable";
         }
         boolean any = false;
         boolean all = true;

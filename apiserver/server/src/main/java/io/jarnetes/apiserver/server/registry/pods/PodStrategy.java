@@ -55,7 +55,7 @@ public final class PodStrategy implements Strategy {
         Meta.of(pod).remove("deletionTimestamp");
         Meta.copyField(Meta.of(old), Meta.of(pod), "ownerReferences");
         ObjectNode status = Trees.child(pod, "status");
-        settleAddresses(status);
+
         keepGenerations(status, old.path("status"));
         if (status.path("qosClass").asString("").isEmpty() && old.path("status").isObject()) {
             Meta.copyField(Trees.child(old, "status"), status, "qosClass");
@@ -82,14 +82,6 @@ public final class PodStrategy implements Strategy {
         String field = "observedGeneration";
         if (now.path(field).asLong(0) == 0 && old.has(field)) {
             now.set(field, old.get(field));
-        }
-    }
-
-    /** Clients that know only the older field set only that one, so it wins if the two differ. */
-    private static void settleAddresses(ObjectNode status) {
-        String one = status.path("podIP").asString("");
-        if (!one.isEmpty() && !one.equals(status.path("podIPs").path(0).path("ip").asString(""))) {
-            status.putArray("podIPs").addObject().put("ip", one);
         }
     }
 

@@ -7,7 +7,10 @@ import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Store;
 import io.jarnetes.apiserver.server.registry.generic.GenericStore;
 import io.jarnetes.apiserver.server.registry.generic.StatusStore;
+import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
+import io.jarnetes.apiserver.server.registry.validation.NameRule;
 import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
 import java.util.List;
@@ -43,6 +46,7 @@ public final class PodSubresources {
     }
 
     private void validateEphemeralContainers(ObjectNode pod, ObjectNode old, FieldErrors errors) {
+        MetaValidation.prefix(pod, NameRule.SUBDOMAIN, errors);
         rules.validatePod(pod, errors);
         PodPartRules.ephemeralContainers(pod.path("spec"), old.path("spec"), errors);
     }
@@ -63,8 +67,11 @@ public final class PodSubresources {
     }
 
     private void validateResize(ObjectNode pod, ObjectNode old, FieldErrors errors) {
+        MetaValidation.prefix(pod, NameRule.SUBDOMAIN, errors);
         rules.validatePod(pod, errors);
-        if (!pod.path("spec").equals(old.path("spec"))) {
+        // The stored Pod is also checked against itself, and its errors are excused. These never
+        // are.
+        if (pod != old) {
             PodPartRules.resize(pod, old, errors);
         }
     }
@@ -101,7 +108,7 @@ public final class PodSubresources {
         pod.set("spec", spec);
         Meta.copyField(old, pod, "status");
         StatusStore.keepMetadata(pod, old);
-        if (!Meta.semanticallyEqual(spec, old.path("spec"))) {
+        if (!Semantic.equal("core.v1.PodSpec", spec, old.path("spec"))) {
             Meta.of(pod).put("generation", Meta.generation(old) + 1);
         }
     }

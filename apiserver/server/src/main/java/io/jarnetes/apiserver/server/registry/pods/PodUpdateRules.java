@@ -4,6 +4,7 @@ import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.InternalForm;
 import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.HashSet;
@@ -40,7 +41,7 @@ final class PodUpdateRules {
         for (String field : List.of("activeDeadlineSeconds", "tolerations", "schedulingGates")) {
             Meta.copyField(theirs, mine, field);
         }
-        if (!Meta.semanticallyEqual(mine, theirs)) {
+        if (!Semantic.equal("core.v1.PodSpec", mine, theirs)) {
             errors.forbidden(
                     "spec",
                     "pod updates may not change fields other than"
@@ -102,7 +103,7 @@ final class PodUpdateRules {
         for (JsonNode old : theirs) {
             boolean kept = false;
             for (JsonNode each : mine) {
-                kept |= Meta.semanticallyEqual(timeless(each), timeless(old));
+                kept |= Semantic.equal("core.v1.Toleration", timeless(each), timeless(old));
             }
             if (!kept) {
                 errors.forbidden(
@@ -183,13 +184,16 @@ final class PodUpdateRules {
     private static boolean narrows(JsonNode term, JsonNode old) {
         for (String list : List.of("matchExpressions", "matchFields")) {
             for (int i = 0; i < old.path(list).size(); i++) {
-                if (!Meta.semanticallyEqual(old.path(list).path(i), term.path(list).path(i))) {
+                if (!Semantic.equal(
+                        "core.v1.NodeSelectorRequirement",
+                        old.path(list).path(i),
+                        term.path(list).path(i))) {
                     return false;
                 }
             }
         }
         // An empty term matches no node, so any requirement would widen it.
-        return !Meta.semanticallyEqual(old, null) || Meta.semanticallyEqual(term, null);
+        return !old.isEmpty() || Semantic.equal("core.v1.NodeSelectorTerm", old, term);
     }
 
     private static void graceOfOne(ObjectNode mine, ObjectNode theirs) {

@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.registry.pods;
 
 import io.jarnetes.apiserver.server.registry.volumes.VolumeClaims;
 import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +47,8 @@ public final class WorkloadWarnings {
 
     /** A DaemonSet has a generation for its template alone. */
     public static List<String> daemonSet(ObjectNode set, @Nullable ObjectNode old) {
-        return old != null && Meta.semanticallyEqual(template(set), template(old))
+        return old != null
+                        && Semantic.equal("core.v1.PodTemplateSpec", template(set), template(old))
                 ? List.of()
                 : PodWarnings.of(template(set), TEMPLATE);
     }

@@ -21,11 +21,11 @@ public final class ApiServiceRules {
         Field group = spec.at("group");
         Field version = spec.at("version");
         String name = version.text() + "." + group.text();
-        Field called = object.at("metadata").at("name");
-        if (!called.empty() && !called.text().equals(name)) {
-            object.at("metadata")
-                    .at("name")
-                    .invalid("must be `spec.version+\".\"+spec.group`: \"" + name + "\"");
+        for (String field : List.of("generateName", "name")) {
+            Field called = object.at("metadata").at(field);
+            if (!called.empty() && !called.text().equals(name)) {
+                called.invalid("must be `spec.version+\".\"+spec.group`: \"" + name + "\"");
+            }
         }
         if (!group.empty()) {
             group.follows(NameRules::dns1123Subdomain);

@@ -113,7 +113,7 @@ public final class CheckedStrategies {
                 CheckedStrategy.of(NodeRules::node, NodeRules::nodeUpdate)
                         .status(NodeRules::nodeStatus)
                         .warning(NodeRules::nodeWarnings)
-                        .settling(NodeRules::settleRanges));
+                        .settling(NodeRules::fillAllocatable));
         put(
                 "priorityclasses.scheduling.k8s.io",
                 CheckedStrategy.of(SmallKinds::priorityClass, SmallKinds::priorityClassUpdate)

@@ -64,6 +64,7 @@ final class ClusterKinds {
     }
 
     static void ipAddress(Field object) {
+        object.at("metadata").at("generateName").unlessEmpty(AddressRules::canonicalIp);
         object.at("metadata").at("name").follows(AddressRules::canonicalIp);
         Field parent = object.at("spec").at("parentRef");
         if (!parent.set()) {
@@ -79,9 +80,10 @@ final class ClusterKinds {
     }
 
     static void ipAddressUpdate(Field object, JsonNode old) {
+        ipAddress(object);
         object.at("spec")
                 .at("parentRef")
-                .unchanged(old.path("spec").path("parentRef"), "ParentReference");
+                .unchanged(old.path("spec").path("parentRef"), "networking.v1.ParentReference");
     }
 
     static void serviceRange(Field object) {

@@ -4,7 +4,7 @@ import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.registry.validation.AddressRules;
 import io.jarnetes.apiserver.server.registry.validation.AddressWarnings;
 import io.jarnetes.apiserver.server.registry.validation.Field;
-import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -219,7 +219,7 @@ final class EndpointKinds {
     }
 
     static void sliceUpdate(Field object, JsonNode old) {
-        if (Meta.semanticallyEqual(object.at("endpoints").value(), old.path("endpoints"))) {
+        if (Semantic.equalIn("endpoints", object.value(), old)) {
             // Unchanged endpoints aren't checked again.
             ObjectNode without = ((ObjectNode) object.value()).deepCopy();
             without.remove("endpoints");

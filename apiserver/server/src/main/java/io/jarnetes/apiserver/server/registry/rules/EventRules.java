@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.registry.rules;
 
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
@@ -62,10 +63,17 @@ final class EventRules {
 
     static void newerUpdate(Field event, JsonNode old) {
         event(event, "reportingController");
-        if (!Meta.semanticallyEqual(event.at("series").value(), old.path("series"))) {
+        if (!Semantic.equalIn("series", event.value(), old)) {
             series(event);
         }
-        FIXED.forEach(field -> event.at(field).unchanged(old.path(field)));
+        for (String field : FIXED) {
+            switch (field) {
+                case "involvedObject", "related" ->
+                        event.at(field).unchanged(old.path(field), "core.v1.ObjectReference");
+                case "source" -> event.at(field).unchanged(old.path(field), "core.v1.EventSource");
+                default -> event.at(field).unchanged(old.path(field));
+            }
+        }
         event.at("reportingComponent")
                 .called("reportingController")
                 .unchanged(old.path("reportingComponent"));

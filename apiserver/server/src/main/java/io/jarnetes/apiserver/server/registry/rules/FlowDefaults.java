@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.registry.rules;
 
 import io.jarnetes.apiserver.server.registry.validation.Field;
-import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Trees;
 import java.io.IOException;
 import java.io.InputStream;
@@ -49,7 +49,7 @@ public final class FlowDefaults {
         if (shares) {
             fixed.set("exempt", spec.value().path("exempt"));
         }
-        if (!Meta.semanticallyEqual(spec.value(), fixed)) {
+        if (!Semantic.equal("flowcontrol.v1." + type, spec.value(), fixed)) {
             spec.invalidAs(
                     type,
                     "spec of '"

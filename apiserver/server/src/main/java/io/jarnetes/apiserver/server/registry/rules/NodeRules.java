@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Nodes. */
-final class NodeRules {
+public final class NodeRules {
 
     private static final List<String> EFFECTS =
             List.of("NoSchedule", "PreferNoSchedule", "NoExecute");
@@ -57,17 +57,12 @@ final class NodeRules {
         return warnings;
     }
 
-    /** Makes the two fields for a node's range agree. If they differ, the older one wins. */
-    static void settleRanges(ObjectNode node) {
-        if (!(node.path("spec") instanceof ObjectNode spec)) {
-            return;
-        }
-        String one = spec.path("podCIDR").asString("");
-        JsonNode all = spec.path("podCIDRs");
-        if (!one.isEmpty() && !one.equals(all.path(0).asString(""))) {
-            spec.putArray("podCIDRs").add(one);
-        } else if (one.isEmpty() && !all.isEmpty()) {
-            spec.put("podCIDR", all.path(0).asString(""));
+    /** An empty {@code allocatable} gets no default in a request, but does once it is stored. */
+    public static void fillAllocatable(ObjectNode node) {
+        if (node.get("status") instanceof ObjectNode status
+                && status.path("allocatable").isEmpty()
+                && status.has("capacity")) {
+            status.set("allocatable", status.get("capacity").deepCopy());
         }
     }
 

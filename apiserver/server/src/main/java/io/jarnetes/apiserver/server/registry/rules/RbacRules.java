@@ -2,7 +2,7 @@ package io.jarnetes.apiserver.server.registry.rules;
 
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
-import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.List;
@@ -102,7 +102,7 @@ final class RbacRules {
 
     static void sameRole(Field binding, JsonNode old) {
         JsonNode role = binding.at("roleRef").value();
-        if (!Meta.semanticallyEqual(role, old.path("roleRef"))) {
+        if (!Semantic.equalIn("roleRef", binding.value(), old)) {
             ObjectNode shown = Trees.object();
             shown.put("APIGroup", role.path("apiGroup").asString(""));
             shown.put("Kind", role.path("kind").asString(""));

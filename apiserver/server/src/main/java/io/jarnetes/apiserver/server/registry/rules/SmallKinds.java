@@ -1,5 +1,7 @@
 package io.jarnetes.apiserver.server.registry.rules;
 
+import io.jarnetes.apiserver.server.jsonpath.JsonPath;
+import io.jarnetes.apiserver.server.jsonpath.JsonPathException;
 import io.jarnetes.apiserver.server.registry.pods.PodParts;
 import io.jarnetes.apiserver.server.registry.validation.ConditionRules;
 import io.jarnetes.apiserver.server.registry.validation.Field;
@@ -204,11 +206,21 @@ final class SmallKinds {
         Field status = policy.at("status");
         for (Field each : status.at("typeChecking").at("expressionWarnings").items()) {
             each.at("warning").needed();
-            if (each.at("fieldRef").text().isBlank()) {
-                each.at("fieldRef").required("");
-            }
+            fieldRef(each.at("fieldRef"));
         }
         ConditionRules.validate(status.at("conditions"));
+    }
+
+    private static void fieldRef(Field path) {
+        if (path.text().isBlank()) {
+            path.required("");
+            return;
+        }
+        try {
+            JsonPath.parse(path.text().strip());
+        } catch (JsonPathException e) {
+            path.invalid("invalid JSONPath: " + e.getMessage());
+        }
     }
 
     /** For webhook configurations, admission policies and their bindings. */

@@ -2,12 +2,14 @@ package io.jarnetes.apiserver.server.registry.rules;
 
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.registry.validation.Field;
+import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
+import io.jarnetes.apiserver.server.registry.validation.NameRule;
 import io.jarnetes.apiserver.server.registry.validation.NodeLabels;
 import io.jarnetes.apiserver.server.registry.validation.NodeSelectorRules;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
 import io.jarnetes.apiserver.server.registry.volumes.PersistentVolumes;
 import io.jarnetes.apiserver.server.registry.volumes.VolumeDrivers;
-import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
@@ -120,7 +122,7 @@ final class StorageKinds {
 
     static void attributesClassUpdate(Field object, JsonNode old) {
         for (String field : List.of("driverName", "parameters")) {
-            if (!Meta.semanticallyEqual(object.at(field).value(), old.path(field))) {
+            if (!Semantic.equalIn(field, object.value(), old)) {
                 object.at(field).forbidden("updates to " + field + " are forbidden.");
             }
         }
@@ -151,10 +153,11 @@ final class StorageKinds {
 
     static void attachmentUpdate(Field object, JsonNode old) {
         attachment(object);
-        object.at("spec").unchanged(old.path("spec"), "VolumeAttachmentSpec");
+        object.at("spec").unchanged(old.path("spec"), "storage.v1.VolumeAttachmentSpec");
     }
 
     static void attachmentStatus(Field object, JsonNode old) {
+        MetaValidation.prefix((ObjectNode) object.value(), NameRule.SUBDOMAIN, object.errors());
         Field status = object.at("status");
         Field metadata = status.at("attachmentMetadata");
         long bytes =
@@ -205,7 +208,7 @@ final class StorageKinds {
             for (Field driver : object.at("spec").at("drivers").items()) {
                 if (driver.at("name").text().equals(before.path("name").asString(""))) {
                     new Field(unallocated(driver.value()), "spec.drivers", object.errors())
-                            .unchanged(unallocated(before), "CSINodeDriver");
+                            .unchanged(unallocated(before), "storage.v1.CSINodeDriver");
                 }
             }
         }
@@ -294,7 +297,9 @@ final class StorageKinds {
         capacity(object);
         Field nodes = object.at("nodeTopology");
         if (nodes.set() == old.hasNonNull("nodeTopology")) {
-            nodes.unchanged(old.path("nodeTopology"));
+            if (!Semantic.equalIn("nodeTopology", object.value(), old)) {
+                nodes.invalid(Field.IMMUTABLE);
+            }
         } else {
             nodes.invalid(Field.IMMUTABLE);
         }

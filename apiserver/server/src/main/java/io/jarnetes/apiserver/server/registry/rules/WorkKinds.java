@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.registry.rules;
 
 import io.jarnetes.apiserver.server.registry.pods.PodRules;
 import io.jarnetes.apiserver.server.registry.validation.Field;
+import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
@@ -56,7 +57,9 @@ final class WorkKinds {
 
     static void revisionUpdate(Field object, JsonNode old) {
         object.at("revision").nonNegative();
-        object.at("data").unchanged(old.path("data"));
+        if (!Semantic.equalIn("data", object.value(), old)) {
+            object.at("data").invalid(Field.IMMUTABLE);
+        }
     }
 
     /** Checks the counters in a workload's status, some of which can't exceed others. */

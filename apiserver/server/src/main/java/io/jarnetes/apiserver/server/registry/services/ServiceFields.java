@@ -3,10 +3,11 @@ package io.jarnetes.apiserver.server.registry.services;
 import static io.jarnetes.apiserver.server.registry.services.ServiceStrategy.clusterIp;
 import static io.jarnetes.apiserver.server.registry.services.ServiceStrategy.type;
 
-import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Trees;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
@@ -89,6 +90,15 @@ final class ServiceFields {
         }
     }
 
+    /** Upstream checks an ExternalName's internal traffic policy, but never shows it. */
+    static void dropUnusedPolicy(ObjectNode spec) {
+        if (type(spec).equals("ExternalName")
+                && List.of("Cluster", "Local")
+                        .contains(Trees.text(spec, "internalTrafficPolicy"))) {
+            spec.remove("internalTrafficPolicy");
+        }
+    }
+
     private static void dropUnchanged(ObjectNode spec, JsonNode old, String... fields) {
         for (String field : fields) {
             if (same(spec, old, field)) {
@@ -98,7 +108,7 @@ final class ServiceFields {
     }
 
     static boolean same(JsonNode spec, JsonNode old, String field) {
-        return Meta.semanticallyEqual(spec.get(field), old.get(field));
+        return Semantic.equalIn("core.v1.ServiceSpec", field, spec, old);
     }
 
     /** Keeps allocated values that a PUT leaves out. Ports are recognised by their names. */

@@ -87,6 +87,7 @@ public final class ServiceStrategy implements Strategy {
             ServiceFields.keepAllocated(spec, before);
         }
         ServiceFields.normalizeClusterIps(spec, before);
+        ServiceFields.dropUnusedPolicy(spec);
         FieldErrors errors = new FieldErrors();
         if (ServiceFields.needsClusterIp(spec)) {
             new IpFamilies(spec, before, addresses, errors).settle();

@@ -8,7 +8,6 @@ import io.jarnetes.apiserver.server.registry.validation.AddressRules;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.LoadBalancerStatus;
 import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
-import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.HashSet;
@@ -67,7 +66,7 @@ final class ServiceValidation {
 
     private static void externalName(JsonNode spec, FieldErrors errors) {
         for (String field : List.of("clusterIPs", "ipFamilies", "ipFamilyPolicy")) {
-            if (!Trees.unset(spec.get(field))) {
+            if (spec.path(field).isString() || !spec.path(field).isEmpty()) {
                 errors.forbidden("spec." + field, "may not be set for ExternalName services");
             }
         }
@@ -213,7 +212,7 @@ final class ServiceValidation {
             errors.notSupported("spec.externalTrafficPolicy", policy, List.of("Cluster", "Local"));
         }
         String internal = spec.path("internalTrafficPolicy").asString("");
-        if (internal.isEmpty()) {
+        if (!spec.has("internalTrafficPolicy")) {
             if (external || type.equals("ClusterIP")) {
                 errors.required("spec.internalTrafficPolicy", "");
             }
@@ -231,8 +230,7 @@ final class ServiceValidation {
         }
         if (type(spec).equals("LoadBalancer")
                 && type(before).equals("LoadBalancer")
-                && !Meta.semanticallyEqual(
-                        spec.get("loadBalancerClass"), before.get("loadBalancerClass"))) {
+                && !ServiceFields.same(spec, before, "loadBalancerClass")) {
             errors.invalid(
                     "spec.loadBalancerClass",
                     spec.get("loadBalancerClass"),

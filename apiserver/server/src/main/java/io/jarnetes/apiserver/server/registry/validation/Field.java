@@ -2,7 +2,7 @@ package io.jarnetes.apiserver.server.registry.validation;
 
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
-import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +13,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.IntNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * A field of an object: its value, its path, and the list for its errors.
@@ -229,18 +231,26 @@ public record Field(JsonNode value, String path, FieldErrors errors) {
     }
 
     /**
-     * Reports a struct that has changed, in the form of upstream's internal type with this name.
+     * Reports a struct that has changed, in the form of upstream's internal type.
+     *
+     * @param type such as {@code core.v1.PodSpec}
      */
     public void unchanged(JsonNode old, String type) {
-        if (!Meta.semanticallyEqual(value, old)) {
-            invalidAs(type, IMMUTABLE);
+        if (!Semantic.equal(type, value, old)) {
+            invalidAs(type.substring(type.lastIndexOf('.') + 1), IMMUTABLE);
         }
     }
 
-    /** Reports a value that has changed. */
+    /** Reports a scalar, or a list of scalars, that has changed. */
     public void unchanged(JsonNode old) {
-        if (!Meta.semanticallyEqual(value, old)) {
-            invalid(IMMUTABLE);
+        if (Semantic.equalScalars(value, old)) {
+            return;
         }
+        // Go shows the zero value of a field that was left out.
+        JsonNode zero =
+                old.isString()
+                        ? StringNode.valueOf("")
+                        : old.isNumber() ? IntNode.valueOf(0) : null;
+        errors.invalid(path, set() ? value : zero, IMMUTABLE);
     }
 }

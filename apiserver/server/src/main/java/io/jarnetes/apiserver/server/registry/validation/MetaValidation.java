@@ -33,14 +33,9 @@ public final class MetaValidation {
 
     private MetaValidation() {}
 
-    /** Checks the whole metadata of a new object, or of an object's new state. */
+    /** Checks the metadata of a new object, except its {@link #prefix}. */
     public static void validate(
             ObjectNode object, boolean namespaced, NameRule rule, FieldErrors errors) {
-        String generateName = Meta.text(object, "generateName");
-        if (!generateName.isEmpty()) {
-            errors.invalid(
-                    "metadata.generateName", generateName, rule.validate(generateName, true));
-        }
         String name = Meta.name(object);
         if (name.isEmpty()) {
             errors.required("metadata.name", "name or generateName is required");
@@ -67,11 +62,21 @@ public final class MetaValidation {
         wellFormed(Meta.finalizers(object), errors);
     }
 
+    /** Checks {@code generateName}. */
+    public static void prefix(ObjectNode object, NameRule rule, FieldErrors errors) {
+        String generateName = Meta.text(object, "generateName");
+        if (!generateName.isEmpty()) {
+            errors.invalid(
+                    "metadata.generateName", generateName, rule.validate(generateName, true));
+        }
+    }
+
     /**
      * Checks what an update may not change, and the rest of metadata. Upstream does this once for
      * all kinds and once more for each kind, so it reports these errors twice.
      */
     public static void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
+        prefix(object, NameRule.PATH_SEGMENT, errors);
         common(object, errors);
         wellFormed(Meta.finalizers(object), errors);
         validateChange(object, old, errors);
@@ -96,9 +101,7 @@ public final class MetaValidation {
                 metadata.path() + ".labels",
                 metadata.errors());
         for (String name : metadata.value().propertyNames()) {
-            if (!name.equals("labels")
-                    && !name.equals("annotations")
-                    && !Trees.unset(metadata.value().get(name))) {
+            if (!name.equals("labels") && !name.equals("annotations") && metadata.at(name).set()) {
                 // Upstream derives the path from the name in Go.
                 metadata.at(name.equals("uid") ? "uID" : name).forbidden("cannot be set");
             }

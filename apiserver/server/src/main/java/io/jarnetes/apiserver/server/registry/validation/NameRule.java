@@ -36,7 +36,8 @@ public enum NameRule {
      * @param prefix whether it is a generateName, which can end with a dash
      */
     public List<String> validate(String name, boolean prefix) {
-        boolean dashed = prefix && this != PATH_SEGMENT && name.endsWith("-");
-        return check(dashed ? name.substring(0, name.length() - 1) + "a" : name);
+        boolean dashed = prefix && this != PATH_SEGMENT && name.length() > 1 && name.endsWith("-");
+        // Upstream replaces the character before the dash too.
+        return check(dashed ? name.substring(0, name.length() - 2) + "a" : name);
     }
 }

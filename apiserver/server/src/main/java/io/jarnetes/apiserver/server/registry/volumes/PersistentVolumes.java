@@ -5,7 +5,7 @@ import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.InternalForm;
 import io.jarnetes.apiserver.server.registry.validation.NodeLabels;
 import io.jarnetes.apiserver.server.registry.validation.NodeSelectorRules;
-import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
@@ -188,7 +188,8 @@ public final class PersistentVolumes {
             if (!source.set()) {
                 continue;
             }
-            if (sources++ > 0) {
+            // Upstream lets a flexVolume pass beside a source that it has checked earlier.
+            if (sources++ > 0 && !type.equals("flexVolume")) {
                 source.called(spec.path() + "." + (type.equals("cephfs") ? "cephFS" : type))
                         .forbidden("may not specify more than 1 volume type");
                 continue;
@@ -210,9 +211,16 @@ public final class PersistentVolumes {
         boolean same =
                 SOURCES.stream()
                         .allMatch(type ->
-                                Meta.semanticallyEqual(
-                                        immutable(spec.value().path(type), before.path(type)),
-                                        before.path(type)));
+                                Semantic.equalIn(
+                                        "core.v1.PersistentVolumeSpec",
+                                        type,
+                                        Trees.object()
+                                                .set(
+                                                        type,
+                                                        immutable(
+                                                                spec.value().path(type),
+                                                                before.path(type))),
+                                        before));
         if (!same) {
             String diff = InternalForm.diff("PersistentVolumeSource", before, spec.value());
             spec.called("spec.persistentvolumesource")
@@ -246,7 +254,8 @@ public final class PersistentVolumes {
                 ((ObjectNode) before.get(i)).put("key", key);
             }
         }
-        if (old.isObject() && !Meta.semanticallyEqual(affinity.value(), renamed)) {
+        if (old.isObject()
+                && !Semantic.equal("core.v1.VolumeNodeAffinity", affinity.value(), renamed)) {
             affinity.invalidAs(
                     "VolumeNodeAffinity",
                     Field.IMMUTABLE + ", except for updating from beta label to GA");

@@ -6,6 +6,7 @@ import io.jarnetes.apiserver.server.registry.validation.FractionalBytes;
 import io.jarnetes.apiserver.server.registry.validation.InternalForm;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
 import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.PodResources;
 import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.Trees;
@@ -80,7 +81,7 @@ public final class VolumeClaims {
                             "may not be specified when dataSourceRef.namespace is specified");
         } else if (Stream.of("apiGroup", "kind", "name")
                 .anyMatch(field ->
-                        !Meta.semanticallyEqual(
+                        !Semantic.equalScalars(
                                 source.at(field).value(), reference.at(field).value()))) {
             spec.errors().invalid(spec.path(), Trees.object(), "must match dataSourceRef");
         }
@@ -123,7 +124,7 @@ public final class VolumeClaims {
             Trees.child(Trees.child(now, "resources"), "requests")
                     .set("storage", before.path("resources").path("requests").path("storage"));
         }
-        if (!Meta.semanticallyEqual(now, then)) {
+        if (!Semantic.equal("core.v1.PersistentVolumeClaimSpec", now, then)) {
             spec.forbidden(
                     "spec is immutable after creation except resources.requests and"
                             + " volumeAttributesClassName for bound claims\n"
@@ -156,7 +157,7 @@ public final class VolumeClaims {
     private static void keepsAttributesClass(Field name, JsonNode old) {
         if (name.empty()
                 && Trees.present(old, "status", "currentVolumeAttributesClassName")
-                && !Meta.semanticallyEqual(
+                && !Semantic.equalScalars(
                         name.value(), old.at("/spec/volumeAttributesClassName"))) {
             name.forbidden(
                     "update to "

@@ -4,6 +4,7 @@ import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.pods.PodRules;
 import io.jarnetes.apiserver.server.registry.pods.WorkloadWarnings;
+import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.CronSchedule;
 import java.time.ZoneId;
@@ -27,6 +28,7 @@ public final class CronJobStrategy implements Strategy {
 
     @Override
     public void validate(ObjectNode cronJob, FieldErrors errors) {
+        MetaValidation.validateFinalizers(cronJob, errors);
         JsonNode spec = cronJob.path("spec");
         schedule(spec, errors);
         WorkloadStrategy.nonNegative(spec, "startingDeadlineSeconds", errors);

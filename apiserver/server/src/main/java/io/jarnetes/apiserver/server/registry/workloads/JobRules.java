@@ -6,7 +6,7 @@ import io.jarnetes.apiserver.server.registry.pods.PodRules;
 import io.jarnetes.apiserver.server.registry.validation.DomainPaths;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.InternalForm;
-import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -118,7 +118,7 @@ final class JobRules {
 
     /** A queue may decide where an idle Job runs and with what resources, but not what it runs. */
     private static void idleTemplate(Field pod, JsonNode old) {
-        if (!Meta.semanticallyEqual(work(pod.value()), work(old))) {
+        if (!Semantic.equal("core.v1.PodSpec", work(pod.value()), work(old))) {
             pod.invalidAs("PodSpec", Field.IMMUTABLE);
         }
     }
@@ -153,7 +153,7 @@ final class JobRules {
     }
 
     private static boolean same(JsonNode spec, JsonNode old, String field) {
-        return Meta.semanticallyEqual(spec.path(field), old.path(field));
+        return Semantic.equalIn("batch.v1.JobSpec", field, spec, old);
     }
 
     private static void numbers(JsonNode spec, String path, FieldErrors errors) {

@@ -2,12 +2,10 @@ package io.jarnetes.apiserver.server.registry.workloads;
 
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
-import io.jarnetes.apiserver.server.tree.Meta;
-import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.apiserver.server.tree.Semantic;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -216,7 +214,7 @@ final class JobStatusRules {
         counted("failed");
         boolean scales =
                 indexed()
-                        && Meta.semanticallyEqual(
+                        && Semantic.equalScalars(
                                 spec.path("completions"), spec.path("parallelism"));
         if (!scales) {
             counted("succeeded");
@@ -277,12 +275,7 @@ final class JobStatusRules {
     }
 
     private boolean differs(String field) {
-        return !Meta.semanticallyEqual(present(status, field), present(before, field));
-    }
-
-    private static JsonNode present(JsonNode of, String field) {
-        @Nullable JsonNode value = of.get(field);
-        return value == null || value.isNull() ? Trees.object().path(field) : value;
+        return !Semantic.equalIn("batch.v1.JobStatus", field, status, before);
     }
 
     /** The status of a condition; empty if the Job doesn't have it. */

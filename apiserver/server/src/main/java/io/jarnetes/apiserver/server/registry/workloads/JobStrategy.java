@@ -66,7 +66,7 @@ public final class JobStrategy implements Strategy {
     @Override
     public void validate(ObjectNode job, FieldErrors errors) {
         JsonNode spec = job.path("spec");
-        if (!spec.path("manualSelector").asBoolean(false)) {
+        if (!spec.path("manualSelector").asBoolean(false) && spec.hasNonNull("selector")) {
             generatedSelector(job, spec, errors);
         }
         rules.validateSpec(spec, "spec", errors);

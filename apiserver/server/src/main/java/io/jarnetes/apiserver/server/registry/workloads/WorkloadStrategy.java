@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.registry.workloads;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.generic.StatusStore;
 import io.jarnetes.apiserver.server.registry.pods.PodRules;
 import io.jarnetes.apiserver.server.registry.pods.WorkloadWarnings;
 import io.jarnetes.apiserver.server.registry.rules.CheckedStrategies;
@@ -10,6 +11,7 @@ import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
 import io.jarnetes.apiserver.server.registry.volumes.VolumeClaims;
 import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.HashSet;
@@ -87,26 +89,39 @@ public final class WorkloadStrategy implements Strategy {
     @Override
     public void prepareForCreate(RequestContext context, ObjectNode object) {
         if (kind == Kind.DAEMON_SET) {
-            Trees.child(Meta.of(object), "annotations").put(TEMPLATE_GENERATION, "1");
+            setTemplateGeneration(object, Math.max(templateGeneration(object), 1));
         }
     }
 
     @Override
     public void prepareForUpdate(RequestContext context, ObjectNode object, ObjectNode old) {
         if (kind == Kind.DAEMON_SET) {
-            templateGeneration(object, old);
+            boolean same =
+                    Semantic.equalIn(
+                            "apps.v1.DaemonSetSpec",
+                            "template",
+                            object.path("spec"),
+                            old.path("spec"));
+            setTemplateGeneration(object, templateGeneration(old) + (same ? 0 : 1));
         }
     }
 
-    /** Counts the changes of the template in an annotation, which replaces a former field. */
-    private static void templateGeneration(ObjectNode object, ObjectNode old) {
-        String before = Meta.annotations(old).getOrDefault(TEMPLATE_GENERATION, "0");
-        long generation = before.matches("[0-9]{1,18}") ? Long.parseLong(before) : 0;
-        boolean same =
-                Meta.semanticallyEqual(
-                        object.path("spec").path("template"), old.path("spec").path("template"));
-        Trees.child(Meta.of(object), "annotations")
-                .put(TEMPLATE_GENERATION, Long.toString(same ? generation : generation + 1));
+    /** {@code daemonsets/status}: the template's generation belongs to the spec. */
+    public static void restrictDaemonSetStatus(
+            RequestContext context, ObjectNode set, ObjectNode old) {
+        StatusStore.keepBody(set, old);
+        setTemplateGeneration(set, templateGeneration(old));
+    }
+
+    /** A DaemonSet counts the changes of its template in an annotation, which was once a field. */
+    private static long templateGeneration(ObjectNode set) {
+        String text = Meta.annotations(set).getOrDefault(TEMPLATE_GENERATION, "0");
+        return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : 0;
+    }
+
+    private static void setTemplateGeneration(ObjectNode set, long generation) {
+        Trees.child(Meta.of(set), "annotations")
+                .put(TEMPLATE_GENERATION, Long.toString(generation));
     }
 
     @Override
@@ -146,7 +161,12 @@ public final class WorkloadStrategy implements Strategy {
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         JsonNode selector = object.path("spec").path("selector");
-        boolean other = !Meta.semanticallyEqual(selector, old.path("spec").path("selector"));
+        boolean other =
+                !Semantic.equalIn(
+                        "apps.v1.DeploymentSpec",
+                        "selector",
+                        object.path("spec"),
+                        old.path("spec"));
         if (other && kind == Kind.DAEMON_SET) {
             errors.invalid("spec.selector", selector, "field is immutable");
         }
@@ -334,7 +354,7 @@ public final class WorkloadStrategy implements Strategy {
                         "minReadySeconds");
         mine.remove(mutable);
         theirs.remove(mutable);
-        if (!Meta.semanticallyEqual(mine, theirs)) {
+        if (!Semantic.equal("apps.v1.StatefulSetSpec", mine, theirs)) {
             errors.forbidden(
                     "spec",
                     "updates to statefulset spec for fields other than 'replicas', 'ordinals',"

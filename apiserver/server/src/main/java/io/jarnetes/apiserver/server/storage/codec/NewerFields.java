@@ -15,7 +15,6 @@ import org.bouncycastle.asn1.x500.style.BCStyle;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.pkcs.PKCS10CertificationRequest;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -29,8 +28,8 @@ final class NewerFields {
             return false;
         }
         return switch (Trees.text(object, "kind")) {
-            case "Pod" -> podIps(object.path("status")) || !spec.has("enableServiceLinks");
-            case "Node" -> plural(spec, "podCIDR");
+            case "Pod" -> !spec.has("enableServiceLinks");
+
             case "Service" -> service(spec);
             case "PersistentVolumeClaim" ->
                     spec.has("dataSource")
@@ -41,8 +40,9 @@ final class NewerFields {
     }
 
     /**
-     * Whether {@link #addTo} may change an object. Pods and Nodes are too many to parse at each
-     * start, so their text is searched. No label or annotation can look like an array or a boolean.
+     * Whether decoding or {@link #addTo} may change an object. Pods and Nodes are too many to parse
+     * at each start, so their text is searched. No label or annotation can look like an array or a
+     * boolean.
      */
     static boolean mayLack(String kind, byte[] json) {
         return switch (kind) {
@@ -60,14 +60,6 @@ final class NewerFields {
 
     private static boolean lacksPlural(String json, String field) {
         return json.contains('"' + field + '"') && !json.contains('"' + field + "s\":[");
-    }
-
-    private static boolean podIps(JsonNode node) {
-        if (node instanceof ObjectNode status && status.has("podIP") && !status.has("podIPs")) {
-            status.putArray("podIPs").addObject().set("ip", status.get("podIP"));
-            return true;
-        }
-        return false;
     }
 
     private static boolean plural(ObjectNode spec, String field) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.apiserver.schema.ResourceTable;
+import io.jarnetes.apiserver.schema.Schema;
+import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.FakeListers;
 import io.jarnetes.apiserver.server.admission.Operation;
@@ -23,7 +25,11 @@ class RequestMatcherTest {
 
     private final FakeListers listers = new FakeListers();
     private final RequestMatcher matcher =
-            new RequestMatcher(listers, () -> TABLE, VersionConverter.SAME_SHAPE);
+            new RequestMatcher(
+                    listers,
+                    () -> TABLE,
+                    VersionConverter.SAME_SHAPE,
+                    TreeCodec.of(Schema.builtIn()));
 
     private static AdmissionAttributes create(
             String group, String version, String resource, String namespace, String json) {

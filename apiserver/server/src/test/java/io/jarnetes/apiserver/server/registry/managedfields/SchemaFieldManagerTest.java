@@ -46,7 +46,13 @@ class SchemaFieldManagerTest {
     @Test
     void aCreateOwnsAllFields() throws DecodeException {
         ObjectNode object = read(DEPLOYMENT, "v1", "Deployment");
-        manager.noteUpdate(object, null, "kubectl-create", "", "2026-01-01T00:00:00Z");
+        manager.noteUpdate(
+                GroupVersionKind.of(object),
+                object,
+                null,
+                "kubectl-create",
+                "",
+                "2026-01-01T00:00:00Z");
         assertThat(object.path("metadata").path("managedFields").get(0).path("fieldsV1").toString())
                 .isEqualTo(
                         "{\"f:metadata\":{\"f:labels\":{\".\":{},\"f:app\":{}}},"
@@ -64,10 +70,12 @@ class SchemaFieldManagerTest {
     @Test
     void anUpdateTakesOverChangedFields() throws DecodeException {
         ObjectNode object = read(DEPLOYMENT, "v1", "Deployment");
-        manager.noteUpdate(object, null, "one", "", "2026-01-01T00:00:00Z");
+        manager.noteUpdate(
+                GroupVersionKind.of(object), object, null, "one", "", "2026-01-01T00:00:00Z");
         ObjectNode changed = object.deepCopy();
         ((ObjectNode) changed.get("spec")).put("replicas", 5);
-        manager.noteUpdate(changed, object, "two", "", "2026-01-02T00:00:00Z");
+        manager.noteUpdate(
+                GroupVersionKind.of(changed), changed, object, "two", "", "2026-01-02T00:00:00Z");
         var entries = changed.path("metadata").path("managedFields");
         assertThat(entries.size()).isEqualTo(2);
         assertThat(entries.get(0).path("manager").asString()).isEqualTo("one");
@@ -79,9 +87,11 @@ class SchemaFieldManagerTest {
     @Test
     void anUnchangedUpdateTakesOverNothing() throws DecodeException {
         ObjectNode object = read(DEPLOYMENT, "v1", "Deployment");
-        manager.noteUpdate(object, null, "one", "", "2026-01-01T00:00:00Z");
+        manager.noteUpdate(
+                GroupVersionKind.of(object), object, null, "one", "", "2026-01-01T00:00:00Z");
         ObjectNode same = object.deepCopy();
-        manager.noteUpdate(same, object, "two", "", "2026-01-02T00:00:00Z");
+        manager.noteUpdate(
+                GroupVersionKind.of(same), same, object, "two", "", "2026-01-02T00:00:00Z");
         assertThat(same).isEqualTo(object);
     }
 
@@ -92,7 +102,12 @@ class SchemaFieldManagerTest {
             ObjectNode old = object.deepCopy();
             object.withObject("/data").put("k" + i, "v");
             manager.noteUpdate(
-                    object, i == 10 ? null : old, "m" + i, "", "2026-01-" + i + "T00:00:00Z");
+                    GroupVersionKind.of(object),
+                    object,
+                    i == 10 ? null : old,
+                    "m" + i,
+                    "",
+                    "2026-01-" + i + "T00:00:00Z");
         }
         List<ManagedEntry> entries = ManagedEntry.read(object);
         assertThat(entries)
