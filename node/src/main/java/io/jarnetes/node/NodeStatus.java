@@ -8,6 +8,7 @@ import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.Tasks;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.PodResources;
 import io.jarnetes.kubemodel.objects.Node;
 import java.net.InetSocketAddress;
 import java.time.Clock;
@@ -19,9 +20,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Reports a node's status: every five minutes, as soon as somebody has changed its resources, and
- * as soon as the node is back after a silence in which it was declared dead. The node's thread
- * writes; {@link #heard} and {@link #seen} are for any thread.
+ * Reports a node's status: every five minutes, as soon as somebody has changed its extended
+ * resources, and as soon as the node is back after a silence in which it was declared dead. The
+ * node's thread writes; {@link #heard} and {@link #seen} are for any thread.
  */
 final class NodeStatus {
 
@@ -47,7 +48,7 @@ final class NodeStatus {
     private final AtomicInteger checks = new AtomicInteger();
     private volatile Instant reportedAt;
 
-    /** Whether the Node needed corrections when it was last seen. */
+    /** Whether the Node's extended resources needed corrections when it was last seen. */
     private volatile boolean outdated;
 
     /** By the wall clock: only that shows how long the machine was suspended. */
@@ -96,7 +97,10 @@ final class NodeStatus {
 
     /** Notes a new state of the Node. Never blocks. */
     void seen(KubeObject node) {
-        outdated = !NodeResources.corrections(new Node(node), false).isEmpty();
+        ObjectNode corrections = NodeResources.corrections(new Node(node), false);
+        outdated =
+                corrections.path("allocatable").propertyNames().stream()
+                        .anyMatch(PodResources::extended);
         if (outdated) {
             wake();
         }

@@ -218,6 +218,10 @@ class SimulatedNodesTest {
         start("a");
         cluster.settle();
         Node node = advertise("{capacity: {hugepages-2Mi: 1Gi}, allocatable: {cpu: '64'}}");
+        assertThat(Trees.text(node.allocatable(), "cpu"))
+                .as("until the next report")
+                .isEqualTo("64");
+        node = advertise("{allocatable: {example.com/gpu: '1'}}");
         assertThat(node.capacity()).isEqualTo(NodeObject.capacity());
         assertThat(node.allocatable()).isEqualTo(NodeObject.allocatable());
     }
