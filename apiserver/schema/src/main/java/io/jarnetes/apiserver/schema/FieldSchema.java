@@ -42,7 +42,6 @@ public record FieldSchema(
 
     /** A field of a type that has no protobuf form. */
     public static FieldSchema custom(String name, Shape shape, ScalarType type, String ref) {
-
         return new FieldSchema(
                 name,
                 shape,

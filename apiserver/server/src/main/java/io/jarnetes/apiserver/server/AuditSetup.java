@@ -139,7 +139,6 @@ final class AuditSetup {
 
     private record Bodies(ResourceTable table, TreeCodec codec, Defaulting defaults)
             implements Auditor.Bodies {
-
         @Override
         public @Nullable JsonNode request(Attributes asked, String contentType, byte[] body) {
             MediaType type = MediaType.of(contentType).orElse(MediaType.JSON);

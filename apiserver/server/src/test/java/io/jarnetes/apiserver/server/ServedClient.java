@@ -39,7 +39,6 @@ public final class ServedClient implements AutoCloseable {
     }
 
     public record Reply(int status, String type, Map<String, String> headers, String body) {
-
         public JsonNode json() {
             return JsonMapper.shared().readTree(body);
         }

@@ -10,6 +10,7 @@ import io.jarnetes.apiserver.schema.TypeSchema;
 import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.Trees;
 import java.util.Map;
+import java.util.Objects;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -22,7 +23,6 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class Semantic {
 
-    private static final String API = "io.k8s.api.";
     private static final JsonNode ABSENT = MissingNode.getInstance();
 
     private Semantic() {}
@@ -36,23 +36,33 @@ public final class Semantic {
     /**
      * Compares two optional structs, or two lists of structs.
      *
-     * @param type the definition's name without {@code io.k8s.api.}, such as {@code
+     * @param type the definition's name, which needs no {@code io.k8s.api.}, such as {@code
      *     core.v1.PodSpec}
      */
     public static boolean equal(String type, JsonNode one, JsonNode other) {
         Shape shape = one.isArray() || other.isArray() ? Shape.LIST : Shape.SINGLE;
-        return values(FieldSchema.custom("", shape, ScalarType.OBJECT, API + type), one, other);
+        return values(
+                FieldSchema.custom("", shape, ScalarType.OBJECT, definition(type)), one, other);
     }
 
     /** Compares one field of two structs of that type. */
     public static boolean equalIn(String type, String field, JsonNode one, JsonNode other) {
-        return field(Schema.builtIn().require(API + type), field, one, other);
+        return named(Schema.builtIn().require(definition(type)), field, one, other);
     }
 
     /** Compares one field of two objects of a built-in kind. */
     public static boolean equalIn(String field, JsonNode one, JsonNode other) {
-        return field(
+        return named(
                 Schema.builtIn().type(GroupVersionKind.of(one)).orElseThrow(), field, one, other);
+    }
+
+    private static String definition(String type) {
+        return type.startsWith("io.k8s.") ? type : "io.k8s.api." + type;
+    }
+
+    private static boolean named(TypeSchema type, String name, JsonNode one, JsonNode other) {
+        FieldSchema field = Objects.requireNonNull(type.field(name), name);
+        return values(field, one.path(name), other.path(name));
     }
 
     /** Compares values that have no struct in them: scalars, and lists and maps of these. */
@@ -130,7 +140,12 @@ public final class Semantic {
                             || Quantity.parse(one.asString())
                                             .compareTo(Quantity.parse(other.asString()))
                                     == 0;
-            case RAW_OBJECT, ANY -> Trees.same(one, other);
+            case RAW_OBJECT -> Trees.same(one, other);
+            // In a CRD, such a field with a type holds a schema, or else something simpler.
+            case ANY ->
+                    !field.ref().isEmpty() && one.isObject() && other.isObject()
+                            ? structs(Schema.builtIn().require(field.ref()), one, other)
+                            : Trees.same(one, other);
             default -> equalScalars(one, other);
         };
     }

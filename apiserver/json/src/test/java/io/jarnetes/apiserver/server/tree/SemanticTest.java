@@ -40,6 +40,20 @@ class SemanticTest {
     }
 
     @Test
+    void theSchemasInsideACrdsItemsAreStructsToo() {
+        String type = "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps";
+        ObjectNode stored = json("{'items': {'type': 'object'}}");
+        assertThat(
+                        Semantic.equal(
+                                type,
+                                json("{'items': {'type': 'object', 'required': []}}"),
+                                stored))
+                .isTrue();
+        assertThat(Semantic.equal(type, json("{'items': {'type': 'object', 'not': {}}}"), stored))
+                .isFalse();
+    }
+
+    @Test
     void everyValueOfACustomResourceCounts() {
         ObjectNode thing = json("{'apiVersion': 'example.com/v1', 'kind': 'Thing'}");
         assertThat(Semantic.equal(thing, thing.deepCopy())).isTrue();

@@ -56,7 +56,6 @@ public final class ReviewStores {
 
     private record AccessReviews(GroupResource resource, Access access, Authorizer authorizer)
             implements Store {
-
         @Override
         public ObjectNode create(
                 RequestContext context, String name, ObjectNode review, AdmissionHook admission) {

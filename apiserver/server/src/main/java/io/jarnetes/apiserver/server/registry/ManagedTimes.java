@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.registry;
 
 import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Trees;
 import java.util.HashSet;
 import java.util.Set;
@@ -26,7 +27,7 @@ public final class ManagedTimes {
             return;
         }
         Meta.of(object).set(FIELD, before);
-        boolean same = Trees.same(object, old) && timeless(entries).equals(timeless(before));
+        boolean same = Semantic.equal(object, old) && timeless(entries).equals(timeless(before));
         Meta.of(object).set(FIELD, same ? before.deepCopy() : entries);
     }
 

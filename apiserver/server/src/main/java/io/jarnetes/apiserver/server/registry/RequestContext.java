@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param namespace empty for cluster-scoped resources and for all namespaces
  * @param dryRun whether nothing is stored
  * @param fieldManager the name for managedFields; empty if the object has its own
- * @param kind that the client has sent; null for the server's own requests
+ * @param kind the kind and version that the client has sent; null for the server's own requests
  * @param deadline the time at which the client stops waiting
  * @param warnings receives texts for {@code Warning} headers
  */

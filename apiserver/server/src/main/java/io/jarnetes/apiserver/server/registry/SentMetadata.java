@@ -29,7 +29,7 @@ public final class SentMetadata {
         }
     }
 
-    /** Removes the fields that only the server may set in a POST. */
+    /** Removes the fields that only the server may set in a new object. */
     public static void wipeSystemFields(ObjectNode object) {
         Meta.of(object)
                 .remove(

@@ -71,7 +71,6 @@ final class MutatingPolicies implements AdmissionPlugin {
     private record Failure(String text, String reason) {}
 
     private record Task(Prepared<Mutations> policy, Invocation invocation) {
-
         String id() {
             ObjectNode params = invocation.params();
             return policy.policy().name()

@@ -62,7 +62,6 @@ public final class ReviewStores {
 
     private record TokenReviews(GroupResource resource, TokenAuthenticator tokens, List<String> own)
             implements Store {
-
         @Override
         public ObjectNode create(
                 RequestContext context, String name, ObjectNode review, AdmissionHook admission) {
@@ -85,14 +84,11 @@ public final class ReviewStores {
                     status.set("user", found.get().user().authenticated().toTree());
                     found.get().audiences().forEach(status.putArray("audiences")::add);
                 } else {
-
                     status.put("error", AuthenticationException.badToken(null).getMessage());
                 }
             } catch (AuthenticationException e) {
-
                 status.put("error", AuthenticationException.badToken(e).getMessage());
             }
-
             return review;
         }
     }

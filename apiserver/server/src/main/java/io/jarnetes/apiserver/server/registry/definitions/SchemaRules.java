@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.registry.definitions;
 
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,9 @@ import tools.jackson.databind.JsonNode;
 record SchemaRules(List<JsonNode> stored, SchemaCheck defaults, FieldErrors errors) {
 
     /** Go's names of the keywords that the root may have if the status is validated alone. */
+    private static final String SCHEMA_TYPE =
+            "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps";
+
     private static final String BESIDE_STATUS =
             "Description Type Format Title Maximum ExclusiveMaximum Minimum ExclusiveMinimum"
                     + " MaxLength MinLength Pattern MaxItems MinItems UniqueItems MultipleOf"
@@ -33,7 +37,7 @@ record SchemaRules(List<JsonNode> stored, SchemaCheck defaults, FieldErrors erro
         if (Keywords.has(schema, "nullable")) {
             errors.forbidden(at + ".nullable", "nullable cannot be true at the root");
         }
-        if (stored.contains(schema)) {
+        if (stored.stream().anyMatch(old -> Semantic.equal(SCHEMA_TYPE, schema, old))) {
             return;
         }
         SchemaKeywords keywords = new SchemaKeywords(schema, at);

@@ -50,7 +50,6 @@ final class DisabledFields {
 
     /** The first step of a path; without names it stands for each item. */
     private record Step(List<String> names, @Nullable Step next) {
-
         static Step parse(String path) {
             String[] parts = path.split("\\.", 2);
             return new Step(
@@ -102,7 +101,7 @@ final class DisabledFields {
     }
 
     /** Whether upstream compares the objects for a new generation before it drops the fields. */
-    static boolean raiseGeneration(GroupResource resource) {
+    static boolean countAsChanges(GroupResource resource) {
         return List.of("endpointslices.discovery.k8s.io", "resourceslices.resource.k8s.io")
                 .contains(resource.toString());
     }

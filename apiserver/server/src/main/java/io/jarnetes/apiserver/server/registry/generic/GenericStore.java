@@ -94,7 +94,6 @@ public final class GenericStore implements Store {
         preparation.noteWriter(context, object, null, "");
         admission.mutate(object, null);
         preparation.matchNamespace(context, object);
-        SentMetadata.wipeSystemFields(object);
         preparation.systemFields(object);
         String base = Meta.text(object, "generateName");
         boolean generated = Meta.name(object).isEmpty() && !base.isEmpty();

@@ -42,8 +42,9 @@ final class Preparation {
         }
     }
 
-    /** Sets the identity of a new object, whatever admission has put there. */
+    /** Sets the server's fields of a new object, whatever admission has put there. */
     void systemFields(ObjectNode object) {
+        SentMetadata.wipeSystemFields(object);
         Meta.of(object).put("creationTimestamp", environment.now()).put("uid", environment.uid());
     }
 
@@ -106,7 +107,7 @@ final class Preparation {
         if (info.hasStatus()) {
             Meta.copyField(old, object, "status");
         }
-        if (DisabledFields.raiseGeneration(info.resource())) {
+        if (DisabledFields.countAsChanges(info.resource())) {
             raiseGeneration(object, old);
         }
         DisabledFields.drop(info.resource(), object, old);

@@ -6,6 +6,7 @@ import io.jarnetes.apiserver.server.registry.Environment;
 import io.jarnetes.apiserver.server.registry.ManagedTimes;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Reservation;
+import io.jarnetes.apiserver.server.registry.SentMetadata;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.UpdateFunction;
 import io.jarnetes.apiserver.server.registry.Updated;
@@ -139,6 +140,7 @@ final class Updater {
         Conditions.checkReadable(Meta.resourceVersion(object));
         Meta.of(object).remove("resourceVersion");
         preparation.checkOpen(object);
+        SentMetadata.wipeSystemFields(object);
 
         preparation.noteWriter(context, object, null, "");
         admission.mutate(object, null);
@@ -181,6 +183,8 @@ final class Updater {
         if (context.dryRun()) {
             return new UpdateStep.Keep(asRead(object));
         }
+        // A selfLink isn't stored, so only the answer to a dry run shows it.
+        Meta.of(object).remove("selfLink");
         return finished(object, old)
                 ? new UpdateStep.Remove(object, true)
                 : new UpdateStep.Write(object, ttlSeconds);

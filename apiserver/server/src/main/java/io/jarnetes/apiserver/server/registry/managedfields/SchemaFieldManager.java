@@ -84,7 +84,6 @@ public final class SchemaFieldManager implements FieldManager {
             Function<String, Comparison> changes,
             String manager,
             String at) {
-
         entries.replaceAll(each -> each.after(changes.apply(each.apiVersion())));
         FieldSet taken = changes.apply(target.version()).written();
         if (!taken.isEmpty()) {

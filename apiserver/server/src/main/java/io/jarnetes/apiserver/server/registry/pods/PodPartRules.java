@@ -44,7 +44,8 @@ public final class PodPartRules {
         JsonNode spec = pod.path("spec");
         JsonNode before = old.path("spec");
         String qos = Trees.text(old, "status", "qosClass");
-        if (!qos.equals(PodQos.of(spec))) {
+        // A stored class may come from an earlier rule, so the specs' own classes count too.
+        if (!qos.equals(PodQos.of(spec)) && !PodQos.of(before).equals(PodQos.of(spec))) {
             errors.invalid("spec", qos, "Pod QOS Class may not change as a result of resizing");
         }
         if (!supported(old.path("status"))) {

@@ -55,7 +55,6 @@ public final class PodStrategy implements Strategy {
         Meta.of(pod).remove("deletionTimestamp");
         Meta.copyField(Meta.of(old), Meta.of(pod), "ownerReferences");
         ObjectNode status = Trees.child(pod, "status");
-
         keepGenerations(status, old.path("status"));
         if (status.path("qosClass").asString("").isEmpty() && old.path("status").isObject()) {
             Meta.copyField(Trees.child(old, "status"), status, "qosClass");
@@ -92,7 +91,6 @@ public final class PodStrategy implements Strategy {
 
     @Override
     public void validateUpdate(ObjectNode pod, ObjectNode old, FieldErrors errors) {
-
         rules.validateUpdate(pod, old, errors);
     }
 

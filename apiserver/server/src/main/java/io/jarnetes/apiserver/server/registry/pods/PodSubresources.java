@@ -69,8 +69,8 @@ public final class PodSubresources {
     private void validateResize(ObjectNode pod, ObjectNode old, FieldErrors errors) {
         MetaValidation.prefix(pod, NameRule.SUBDOMAIN, errors);
         rules.validatePod(pod, errors);
-        // The stored Pod is also checked against itself, and its errors are excused. These never
-        // are.
+        // UpdateRules.onlyNewErrors passes the stored Pod as both arguments, and excuses the errors
+        // that it finds then. The errors of a resize must not be among them.
         if (pod != old) {
             PodPartRules.resize(pod, old, errors);
         }

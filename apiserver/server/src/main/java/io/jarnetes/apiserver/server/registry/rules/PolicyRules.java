@@ -8,6 +8,7 @@ import io.jarnetes.apiserver.server.cel.types.FieldNames;
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
+import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -57,7 +58,10 @@ final class PolicyRules {
     private static boolean conditionsChanged(Field policy, JsonNode old) {
         JsonNode spec = policy.at("spec").value();
         return !spec.path("paramKind").equals(old.path("spec").path("paramKind"))
-                || !spec.path("matchConditions").equals(old.path("spec").path("matchConditions"));
+                || !Semantic.equal(
+                        "admissionregistration.v1.MatchCondition",
+                        spec.path("matchConditions"),
+                        old.at("/spec/matchConditions"));
     }
 
     private static void validating(Field policy, boolean conditions) {

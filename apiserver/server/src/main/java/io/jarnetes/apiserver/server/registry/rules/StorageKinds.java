@@ -295,13 +295,8 @@ final class StorageKinds {
 
     static void capacityUpdate(Field object, JsonNode old) {
         capacity(object);
-        Field nodes = object.at("nodeTopology");
-        if (nodes.set() == old.hasNonNull("nodeTopology")) {
-            if (!Semantic.equalIn("nodeTopology", object.value(), old)) {
-                nodes.invalid(Field.IMMUTABLE);
-            }
-        } else {
-            nodes.invalid(Field.IMMUTABLE);
+        if (!Semantic.equalIn("nodeTopology", object.value(), old)) {
+            object.at("nodeTopology").invalid(Field.IMMUTABLE);
         }
         object.at("storageClassName").unchanged(old.path("storageClassName"));
     }

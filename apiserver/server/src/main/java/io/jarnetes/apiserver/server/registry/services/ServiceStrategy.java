@@ -47,7 +47,7 @@ public final class ServiceStrategy implements Strategy {
     public void prepareForUpdate(RequestContext context, ObjectNode service, ObjectNode old) {
         boolean balanced = type(old.path("spec")).equals("LoadBalancer");
         if (balanced && !type(service.path("spec")).equals("LoadBalancer")) {
-            service.putObject("status").putObject("loadBalancer");
+            Trees.child(service, "status").putObject("loadBalancer");
         }
     }
 

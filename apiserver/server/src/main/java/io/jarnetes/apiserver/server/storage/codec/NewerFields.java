@@ -29,7 +29,6 @@ final class NewerFields {
         }
         return switch (Trees.text(object, "kind")) {
             case "Pod" -> !spec.has("enableServiceLinks");
-
             case "Service" -> service(spec);
             case "PersistentVolumeClaim" ->
                     spec.has("dataSource")
