@@ -1,10 +1,12 @@
 package io.jarnetes.tests.kubernetes.comparison;
 
+import static io.jarnetes.tests.kubernetes.comparison.RandomSchemas.DEFINITIONS;
+import static io.jarnetes.tests.kubernetes.comparison.RandomSchemas.GROUP;
+
 import io.jarnetes.apiserver.server.ServedClient;
 import io.jarnetes.apiserver.server.ServedClient.Reply;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
-import io.jarnetes.tests.support.Eventually;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,10 +20,6 @@ import tools.jackson.databind.node.ObjectNode;
  * or a second version without restrictions, whose objects the first version has to tolerate.
  */
 final class CustomResourceRound {
-
-    private static final String DEFINITIONS =
-            "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
-    private static final String GROUP = "schemas.example.com";
 
     private final ServerPair servers;
     private final Differences differences;
@@ -59,43 +57,15 @@ final class CustomResourceRound {
     }
 
     private boolean define(ObjectNode own, String query) throws Exception {
-        ObjectNode definition = Trees.object();
-        definition.putObject("metadata").put("name", plural + "." + GROUP);
-        ObjectNode spec = definition.putObject("spec").put("group", GROUP).put("scope", "Cluster");
-        spec.putObject("names").put("plural", plural).put("kind", "Thing" + seed);
-        ObjectNode first = addVersion(spec, "v1", own).put("storage", true);
-        if (status) {
-            first.putObject("subresources").putObject("status");
-        } else {
-            addVersion(spec, "v2", RandomSchemas.loosened(schema));
-        }
-        for (String type : List.of("string", "string", "string", "string", "integer", "boolean")) {
-            first.withArray("/additionalPrinterColumns")
-                    .addObject()
-                    .put("name", "A")
-                    .put("type", type)
-                    .put("jsonPath", ".spec" + schemas.path(schema.at("/properties/spec")));
-        }
+        ObjectNode definition = schemas.definition(seed, own, schema, status);
         Both<Reply> replies = servers.send("POST", DEFINITIONS + query, definition.toString());
         differences.compare(seed, "define\nschema: " + own, replies.map(Verdict::refusal));
         return replies.all(reply -> reply.status() == 201);
     }
 
-    private static ObjectNode addVersion(ObjectNode spec, String name, ObjectNode own) {
-        ObjectNode version =
-                spec.withArray("/versions").addObject().put("name", name).put("served", true);
-        version.putObject("schema").set("openAPIV3Schema", own);
-        return version;
-    }
-
     /** Writes objects, each until the servers first differ. Returns how many came to exist. */
     int writeObjects() throws Exception {
-        // A list would have upstream load its cache, and answer 429 until then.
-        Eventually.until(
-                plural,
-                () ->
-                        servers.send("GET", path("v1") + "/none", "")
-                                .all(reply -> reply.body().contains("\"none\"")));
+        servers.awaitServed(path("v1"));
         int existing = 0;
         for (String name : List.of("o0", "o1", "o2")) {
             current = nothing();

@@ -7,35 +7,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
- * Collects the cases in which the servers differ, so that one run shows all of them.
- *
- * <p>Known differences are in {@code src/test/testdata/comparison/GENERATOR.txt}. Each paragraph
- * there gives a reason in lines that begin with {@code #}, and then a regular expression on each
- * line. These are searched for in {@code CASE\nupstream: RESULT\nours: RESULT}; a dot also matches
- * a line break.
+ * Collects the cases in which the servers differ, so that one run shows all of them. {@link
+ * KnownDifferences} are searched for in {@code CASE\nupstream: RESULT\nours: RESULT}.
  */
 final class Differences {
 
     private static final int MAX_SHOWN = 10;
 
     private final String file;
-    private final List<Pattern> known = new ArrayList<>();
+    private final KnownDifferences known;
     private final List<String> found = new ArrayList<>();
     private int compared;
 
     Differences(String generator) throws IOException {
         file = generator + ".txt";
-        String text = Files.readString(Path.of("src/test/testdata/comparison", file));
-        for (String paragraph : text.strip().split("\n\n+", -1)) {
-            assertThat(paragraph).as("the reason of a known difference").startsWith("#");
-            paragraph
-                    .lines()
-                    .filter(line -> !line.startsWith("#"))
-                    .forEach(line -> known.add(Pattern.compile(line, Pattern.DOTALL)));
-        }
+        known = new KnownDifferences(generator);
     }
 
     /**
@@ -48,7 +36,7 @@ final class Differences {
             return true;
         }
         String text = what + "\nupstream: " + results.upstream() + "\nours: " + results.ours();
-        if (known.stream().noneMatch(pattern -> pattern.matcher(text).find())) {
+        if (!known.explain(text)) {
             found.add("-Dseed=" + seed + ": " + text + "\n");
         }
         return false;

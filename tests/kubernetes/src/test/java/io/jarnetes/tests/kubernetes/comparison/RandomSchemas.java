@@ -12,6 +12,9 @@ import tools.jackson.databind.node.ObjectNode;
 /** Makes schemas of custom resources, which are nearly always valid, and faulty copies of them. */
 record RandomSchemas(RandomValues values) {
 
+    static final String DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+    static final String GROUP = "schemas.example.com";
+
     private static final String TYPES =
             "string integer number boolean either any object object object map list set keyed embedded bare";
 
@@ -62,6 +65,40 @@ record RandomSchemas(RandomValues values) {
                      {'x-kubernetes-map-type': 'granular'}, {'x-kubernetes-map-type': 'bag'},
                      {'x-kubernetes-validations': [{'rule': 'true', 'fieldPath': '.a'}]}]
                     """);
+
+    /**
+     * The CRD of the cluster-scoped kind {@code ThingNUMBER}.
+     *
+     * @param own the schema of v1, which is {@code sound} or a faulty copy of it
+     * @param status whether it has that subresource; otherwise it has a v2 without restrictions
+     */
+    ObjectNode definition(long number, ObjectNode own, ObjectNode sound, boolean status) {
+        ObjectNode definition = Trees.object();
+        definition.putObject("metadata").put("name", "things" + number + "." + GROUP);
+        ObjectNode spec = definition.putObject("spec").put("group", GROUP).put("scope", "Cluster");
+        spec.putObject("names").put("plural", "things" + number).put("kind", "Thing" + number);
+        ObjectNode first = addVersion(spec, "v1", own).put("storage", true);
+        if (status) {
+            first.putObject("subresources").putObject("status");
+        } else {
+            addVersion(spec, "v2", loosened(sound));
+        }
+        for (String type : List.of("string", "string", "string", "string", "integer", "boolean")) {
+            first.withArray("/additionalPrinterColumns")
+                    .addObject()
+                    .put("name", "A")
+                    .put("type", type)
+                    .put("jsonPath", ".spec" + path(sound.at("/properties/spec")));
+        }
+        return definition;
+    }
+
+    private static ObjectNode addVersion(ObjectNode spec, String name, ObjectNode own) {
+        ObjectNode version =
+                spec.withArray("/versions").addObject().put("name", name).put("served", true);
+        version.putObject("schema").set("openAPIV3Schema", own);
+        return version;
+    }
 
     ObjectNode resource() {
         ObjectNode root = Trees.object().put("type", "object");
@@ -152,7 +189,7 @@ record RandomSchemas(RandomValues values) {
     }
 
     /** The same fields without restrictions, so that it stores what the original refuses. */
-    static ObjectNode loosened(ObjectNode schema) {
+    private static ObjectNode loosened(ObjectNode schema) {
         ObjectNode copy = schema.deepCopy();
         for (ObjectNode node : nodes(copy)) {
             if (!node.path("properties").has("id")) {
@@ -185,7 +222,7 @@ record RandomSchemas(RandomValues values) {
     }
 
     /** A JSONPath into values of the schema, whose first result doesn't depend on a map's order. */
-    String path(JsonNode schema) {
+    private String path(JsonNode schema) {
         if (schema.has("items") && values.chance(85)) {
             List<String> steps =
                     List.of(

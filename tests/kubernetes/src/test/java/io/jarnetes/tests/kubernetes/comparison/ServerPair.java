@@ -132,6 +132,16 @@ final class ServerPair implements AutoCloseable {
                 () -> send("GET", path, "").all(reply -> reply.status() == status));
     }
 
+    /** Waits until both servers serve the custom resources with this path. */
+    void awaitServed(String path) {
+        // A list would have upstream load its cache, and answer 429 until then.
+        Eventually.until(
+                path,
+                () ->
+                        send("GET", path + "/none", "")
+                                .all(reply -> reply.body().contains("\"none\"")));
+    }
+
     /**
      * The object in etcd, made {@link #comparable}; a missing node if there is none.
      *
