@@ -129,7 +129,8 @@ final class MutatingWebhooks implements AdmissionPlugin {
         request.attributes()
                 .annotations()
                 .accept(PATCH + at, patch.put("patchType", type).toString());
-        boolean other = !Semantic.equal(request.object(), changed);
+        ObjectNode before = request.object();
+        boolean other = before == null || !Semantic.equal(before, changed);
         matcher.replace(request.attributes(), changed);
         return other;
     }
