@@ -272,8 +272,10 @@ class SchedulerTest {
         world.settle();
         CompletableFuture<Void> released = new CompletableFuture<>();
         world.server()
-                .refuse(_ -> {
-                    released.join();
+                .refuse(ask -> {
+                    if (ask.subresource().equals("binding")) {
+                        released.join();
+                    }
                     return null;
                 });
         // One more has its node already, and waits for a turn.

@@ -244,7 +244,7 @@ final class FilterModel {
             if (domains.size() < Trees.integer(constraint, 1, "minDomains")) {
                 least = 0;
             }
-            int after = domains.getOrDefault(here, 0) + (counted(constraint, pod) ? 1 : 0);
+            int after = domains.getOrDefault(here, 0) + (labelled(constraint, pod) ? 1 : 0);
             if (after - least > Trees.integer(constraint, 1, "maxSkew")) {
                 return false;
             }
