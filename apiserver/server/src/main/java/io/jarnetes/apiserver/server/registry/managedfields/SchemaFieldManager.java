@@ -75,7 +75,7 @@ public final class SchemaFieldManager implements FieldManager {
     }
 
     private static boolean fits(Target target, ObjectNode object) {
-        return TypedConfig.errorsInObject(target.shape(), object).isEmpty();
+        return TypedConfig.isTrackable(target.shape(), object);
     }
 
     private static List<ManagedEntry> updated(
