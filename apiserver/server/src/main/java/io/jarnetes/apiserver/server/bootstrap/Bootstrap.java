@@ -8,6 +8,7 @@ import io.jarnetes.apiserver.server.registry.ListOptions;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.kinds.BuiltInRegistry;
+import io.jarnetes.apiserver.server.registry.managedfields.ServerSideApply;
 import io.jarnetes.apiserver.server.storage.Storage;
 import io.jarnetes.apiserver.server.storage.UnreadableValueException;
 import io.jarnetes.base.Supervisor;
@@ -60,6 +61,7 @@ public final class Bootstrap implements AutoCloseable {
     private final Registry registry;
     private final Storage storage;
     private final TreeCodec codec;
+    private final ServerSideApply applier;
     private final MediaType stored;
     private final ResourceTable table;
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
@@ -96,6 +98,7 @@ public final class Bootstrap implements AutoCloseable {
             Registry registry,
             Storage storage,
             TreeCodec codec,
+            ServerSideApply applier,
             MediaType stored,
             ResourceTable table,
             Settings settings,
@@ -110,6 +113,7 @@ public final class Bootstrap implements AutoCloseable {
         this.registry = registry;
         this.storage = storage;
         this.codec = codec;
+        this.applier = applier;
         this.stored = stored;
         this.table = table;
         this.seeder = new Seeder(registry, executor);
@@ -136,7 +140,7 @@ public final class Bootstrap implements AutoCloseable {
                                 SystemObjects.SCHEDULING,
                                 "priorityclasses",
                                 SystemObjects.priorityClasses()));
-        FlowControlBootstrap flows = new FlowControlBootstrap(seeder, codec, clock);
+        FlowControlBootstrap flows = new FlowControlBootstrap(seeder, applier, clock);
         steps.once(
                 "flow-control",
                 Hooks.FLOW_CONTROL,

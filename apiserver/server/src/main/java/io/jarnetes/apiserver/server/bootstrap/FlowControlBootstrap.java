@@ -1,9 +1,7 @@
 package io.jarnetes.apiserver.server.bootstrap;
 
-import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.codec.GoTime;
-import io.jarnetes.apiserver.schema.codec.TreeCodec;
-import io.jarnetes.apiserver.server.registry.managedfields.BuiltInKinds;
+import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.managedfields.ServerSideApply;
 import io.jarnetes.apiserver.server.registry.rules.FlowDefaults;
 import io.jarnetes.kubemodel.Trees;
@@ -29,8 +27,8 @@ final class FlowControlBootstrap {
     private final ServerSideApply applier;
     private final Clock clock;
 
-    FlowControlBootstrap(Seeder seeder, TreeCodec codec, Clock clock) {
-        this.applier = new ServerSideApply(new BuiltInKinds(Schema.builtIn(), codec), codec);
+    FlowControlBootstrap(Seeder seeder, ServerSideApply applier, Clock clock) {
+        this.applier = applier;
         this.seeder = seeder;
         this.clock = clock;
     }
@@ -72,7 +70,8 @@ final class FlowControlBootstrap {
         ObjectNode blank = config.deepCopy();
         config.set("status", status);
         String now = GoTime.seconds(clock.instant());
-        seeder.applyStatus(
+        seeder.updateStatus(
+                RequestContext.internal("").managedBy(""),
                 GROUP,
                 SCHEMAS,
                 name,

@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.bootstrap;
 import static io.jarnetes.apiserver.server.bootstrap.SystemObjects.NETWORKING;
 
 import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.AddressRange;
@@ -81,8 +82,13 @@ final class KubernetesService {
                     "The default ServiceCIDR [%s] does not match the controller flag configurations [%s]"
                             .formatted(String.join(" ", stored), String.join(" ", ours)));
         } else if (Trees.items(found, "status", "conditions").isEmpty()) {
+            ObjectNode status = SystemObjects.serviceCidrStatus(clock.instant());
             seeder.updateStatus(
-                    NETWORKING, CIDRS, "", NAME, SystemObjects.serviceCidrStatus(clock.instant()));
+                    RequestContext.internal(""),
+                    NETWORKING,
+                    CIDRS,
+                    NAME,
+                    current -> Objects.requireNonNull(current).set("status", status));
         }
         return found;
     }

@@ -153,28 +153,19 @@ final class Seeder {
         }
     }
 
-    /** Sets the status, through the status subresource if there is one. */
+    /**
+     * Writes the status of a cluster-scoped object.
+     *
+     * @param context without a field manager if {@code change} records one itself
+     */
     void updateStatus(
-            String group, String resource, String namespace, String name, ObjectNode status) {
+            RequestContext context,
+            String group,
+            String resource,
+            String name,
+            UpdateFunction change) {
         registry.find(new GroupResource(group, resource), "status")
-                .ifPresent(store ->
-                        store.update(
-                                RequestContext.internal(namespace),
-                                name,
-                                current -> {
-                                    ObjectNode next = current == null ? Trees.object() : current;
-                                    next.set("status", status.deepCopy());
-                                    return next;
-                                },
-                                false,
-                                AdmissionHook.NONE));
-    }
-
-    /** Changes a cluster-scoped object's status; {@code apply} also records the manager. */
-    void applyStatus(String group, String resource, String name, UpdateFunction apply) {
-        RequestContext context = RequestContext.internal("").managedBy("");
-        registry.find(new GroupResource(group, resource), "status")
-                .ifPresent(store -> store.update(context, name, apply, false, AdmissionHook.NONE));
+                .ifPresent(store -> store.update(context, name, change, false, AdmissionHook.NONE));
     }
 
     /** Runs all tasks in parallel and waits for them; then throws the first failure. */

@@ -14,7 +14,9 @@ import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.conversion.BuiltInConverter;
 import io.jarnetes.apiserver.server.registry.definitions.SchemaCheck;
 import io.jarnetes.apiserver.server.registry.kinds.BuiltInRegistry;
+import io.jarnetes.apiserver.server.registry.managedfields.BuiltInKinds;
 import io.jarnetes.apiserver.server.registry.managedfields.SchemaFieldManager;
+import io.jarnetes.apiserver.server.registry.managedfields.ServerSideApply;
 import io.jarnetes.apiserver.server.registry.pods.PodRules;
 import io.jarnetes.apiserver.server.registry.services.ServiceSettings;
 import io.jarnetes.apiserver.server.storage.FakeEtcdKv;
@@ -71,7 +73,9 @@ class FlowControlBootstrapTest {
                         new PodRules(true),
                         SchemaCheck.NONE);
         seeder = new Seeder(registry, Runnable::run);
-        flows = new FlowControlBootstrap(seeder, TreeCodec.of(Schema.builtIn()), clock);
+        ServerSideApply applier =
+                new ServerSideApply(new BuiltInKinds(Schema.builtIn(), codec), codec);
+        flows = new FlowControlBootstrap(seeder, applier, clock);
         flows.run();
     }
 

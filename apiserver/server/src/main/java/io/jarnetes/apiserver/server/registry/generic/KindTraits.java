@@ -42,7 +42,6 @@ public record KindTraits(
         FIXED,
         /** Changes of spec. */
         SPEC,
-
         /** Changes of spec; a new object has no generation. */
         RAISED,
         /** Changes of spec or annotations. */

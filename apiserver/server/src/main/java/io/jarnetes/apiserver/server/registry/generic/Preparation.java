@@ -158,7 +158,6 @@ final class Preparation {
     }
 
     private static void keepSystemFields(ObjectNode metadata, ObjectNode before) {
-
         if (metadata.path("uid").asString("").isEmpty()) {
             Meta.copyField(before, metadata, "uid");
         }

@@ -136,12 +136,11 @@ final class Updater {
         environment.defaulting().apply(object);
         preparation.matchNamespace(context, object);
         Conditions.checkUid(info, name, object, null, key);
-        // There is no object yet, so any version will do that can be read.
+        // There is no object to conflict with, so the resourceVersion only has to be well-formed.
         Conditions.checkReadable(Meta.resourceVersion(object));
         Meta.of(object).remove("resourceVersion");
         preparation.checkOpen(object);
         SentMetadata.wipeSystemFields(object);
-
         preparation.noteWriter(context, object, null, "");
         admission.mutate(object, null);
         preparation.matchNamespace(context, object);

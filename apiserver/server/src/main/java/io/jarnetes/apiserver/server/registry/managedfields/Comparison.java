@@ -20,18 +20,18 @@ final class Comparison {
     private final FieldSet written = new FieldSet();
     private final FieldSet removed = new FieldSet();
 
-    private final boolean typed;
+    private final boolean decoded;
 
-    private Comparison(boolean typed) {
-        this.typed = typed;
+    private Comparison(boolean decoded) {
+        this.decoded = decoded;
     }
 
     /**
-     * @param typed whether upstream has decoded the new state into Go's types, which drop most
+     * @param decoded whether upstream has decoded the new state into Go's types, which drop most
      *     empty lists and maps. It compares the result of an apply before it decodes it.
      */
-    static Comparison of(Shape shape, ObjectNode before, ObjectNode after, boolean typed) {
-        Comparison comparison = new Comparison(typed);
+    static Comparison of(Shape shape, ObjectNode before, ObjectNode after, boolean decoded) {
+        Comparison comparison = new Comparison(decoded);
         comparison.map(shape, before, after);
         return comparison;
     }
@@ -67,7 +67,10 @@ final class Comparison {
 
     /** Upstream compares an atomic struct by the fields that Go writes, and a list exactly. */
     private boolean same(Shape shape, JsonNode before, JsonNode after) {
-        if (!typed || !(shape instanceof BuiltInShape) || !before.isObject() || !after.isObject()) {
+        if (!decoded
+                || !(shape instanceof BuiltInShape)
+                || !before.isObject()
+                || !after.isObject()) {
             return Trees.same(before, after);
         }
         for (String name : after.propertyNames()) {
@@ -80,7 +83,7 @@ final class Comparison {
     }
 
     private JsonNode present(Shape shape, JsonNode value) {
-        return typed && shape.omits(value) ? MissingNode.getInstance() : value;
+        return decoded && shape.omits(value) ? MissingNode.getInstance() : value;
     }
 
     private void map(Shape shape, JsonNode before, JsonNode after) {

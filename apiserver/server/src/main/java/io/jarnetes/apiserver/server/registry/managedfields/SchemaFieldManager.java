@@ -55,7 +55,9 @@ public final class SchemaFieldManager implements FieldManager {
         ObjectNode after = target.sent(ManagedEntry.without(object));
         // If nobody has tracked the object's fields so far, only an apply begins to.
         boolean tracked = old == null || !entries.isEmpty();
-        if (!tracked || !fits(target, after) || !fits(target, before)) {
+        if (!tracked
+                || !TypedConfig.isTrackable(target.shape(), after)
+                || !TypedConfig.isTrackable(target.shape(), before)) {
             ManagedEntry.write(object, List.of());
             return;
         }
@@ -72,10 +74,6 @@ public final class SchemaFieldManager implements FieldManager {
             // not the write.
             ManagedEntry.write(object, List.of());
         }
-    }
-
-    private static boolean fits(Target target, ObjectNode object) {
-        return TypedConfig.isTrackable(target.shape(), object);
     }
 
     private static List<ManagedEntry> updated(

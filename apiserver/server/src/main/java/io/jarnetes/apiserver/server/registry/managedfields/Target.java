@@ -120,9 +120,9 @@ record Target(ManagedKinds kinds, GroupVersionKind kind, String subresource) {
     /**
      * The changes of a write by version; each is computed once, when it is first needed.
      *
-     * @param typed see {@link Comparison#of}
+     * @param decoded see {@link Comparison#of}
      */
-    Function<String, Comparison> changes(ObjectNode before, ObjectNode after, boolean typed) {
+    Function<String, Comparison> changes(ObjectNode before, ObjectNode after, boolean decoded) {
         Map<String, Comparison> known = new HashMap<>();
         return wanted ->
                 known.computeIfAbsent(
@@ -133,7 +133,7 @@ record Target(ManagedKinds kinds, GroupVersionKind kind, String subresource) {
                                             shape(version),
                                             in(version, before, "failed to convert old object: "),
                                             in(version, after, "failed to convert new object: "),
-                                            typed);
+                                            decoded);
                             restrict(changes.written());
                             restrict(changes.removed());
                             return changes;
