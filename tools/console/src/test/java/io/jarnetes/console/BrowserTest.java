@@ -5,14 +5,17 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.jarnetes.tests.support.Tools;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
@@ -30,10 +33,17 @@ class BrowserTest {
             "node --test-reporter=spec --test-reporter-destination=stdout --test-reporter=junit"
                     + " --test-reporter-destination=\"$REPORT\" src/test/browser/console.test.js";
 
+    /** Each step has its own limit. This one is for all of them, on a slow and busy machine. */
+    private static final int LIMIT_MINUTES = 30;
+
     @TestFactory
+    @Timeout(value = LIMIT_MINUTES + 1, unit = TimeUnit.MINUTES)
     Stream<DynamicTest> everyViewInChromium(@TempDir Path dir) throws Exception {
         Path report = dir.resolve("report.xml");
-        Tools.Result node = Tools.of(Map.of("REPORT", report.toString())).patient().run(NODE);
+        Tools.Result node =
+                Tools.of(Map.of("REPORT", report.toString()))
+                        .within(Duration.ofMinutes(LIMIT_MINUTES))
+                        .run(NODE);
         System.out.println(node.output());
         assertThat(report).as(node.output()).isNotEmptyFile();
         NodeList cases =

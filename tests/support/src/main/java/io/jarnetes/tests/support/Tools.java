@@ -66,7 +66,12 @@ public final class Tools {
 
     /** The same tools with a longer time limit, for commands that build something. */
     public Tools patient() {
-        limit = Duration.ofMinutes(10);
+        return within(Duration.ofMinutes(10));
+    }
+
+    /** The same tools with this time limit for each command. */
+    public Tools within(Duration longest) {
+        limit = longest;
         return this;
     }
 
