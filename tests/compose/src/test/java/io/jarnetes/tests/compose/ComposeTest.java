@@ -24,6 +24,7 @@ import org.testcontainers.containers.BindMode;
  * engine.
  */
 @Tag("containers")
+@Tag("turn-3")
 class ComposeTest {
 
     private static final List<String> MEMBERS =

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * lines say.
  */
 @Tag("containers")
+@Tag("turn-2")
 @SuppressWarnings("NullAway.Init") // set before all tests
 class FirstStartTest {
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Every program, and every way to start one, on a JDK that is newer than the one we tune for. */
 @Tag("scripts")
+@Tag("turn-1")
 class NewerJdkTest {
 
     @TempDir Path dir;

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The result of {@code hack/package} runs without an installed Java, from any folder. */
 @Tag("packages")
+@Tag("turn-2")
 class PackageTest {
 
     @TempDir Path dir;

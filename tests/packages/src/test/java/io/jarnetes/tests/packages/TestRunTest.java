@@ -108,6 +108,22 @@ class TestRunTest {
     }
 
     @Test
+    void theSampleChoosesOneTurnAndAChangedTestAddsItsOwn() throws IOException {
+        String tags = "@" + "Tag(\"slow\")\n@" + "Tag(\"turn-2\")\n";
+        write("high/src/test/java/LongTest.java", tags);
+        assertThat(run("hack/test --list --test LongTest").output()).isEqualTo("slow high\n");
+        String turns =
+                """
+                . hack/lib/test/suites; echo %s > changes
+                for seed in {1..20}; do turns_of $seed changes | paste -s -d ,; done | sort -u
+                """;
+        assertThat(run(turns.formatted("high/src/test/java/GoneTest.java")).output().lines())
+                .containsExactly("turn-1", "turn-2", "turn-3");
+        assertThat(run(turns.formatted("high/src/test/java/LongTest.java")).output().lines())
+                .containsExactly("turn-1,turn-2", "turn-2", "turn-2,turn-3");
+    }
+
+    @Test
     void aFailedTestFailsTheRunButNotTheModulesAfterIt() throws IOException {
         test(
                 "low",

@@ -16,11 +16,11 @@ import org.testcontainers.containers.GenericContainer;
  * Linux's Java on a Windows drive, as under Docker Desktop. {@code tests/tools/drive} imitates one.
  */
 @Tag("platforms")
+@Tag("turn-2")
 class WindowsDriveTest {
 
     @Test
     void aWorkshopRuns() throws IOException {
-        Workshop.assumeChosen("drive");
         try (Laptop laptop = new Laptop("/bundle/bin/jarnetes", WindowsDriveTest::allowFuse)) {
             laptop.ok("mkdir /disk");
             laptop.serve("drive", "drive /disk /lab", "mounted");

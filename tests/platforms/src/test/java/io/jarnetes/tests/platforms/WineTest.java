@@ -17,6 +17,7 @@ import org.testcontainers.containers.GenericContainer;
 
 /** Windows' Java, under Wine. */
 @Tag("platforms")
+@Tag("turn-1")
 @SuppressWarnings("NullAway.Init") // set before all tests
 class WineTest {
 
@@ -74,7 +75,6 @@ class WineTest {
 
     @Test
     void aWorkshopRunsAndItsDataMovesToLinux() throws IOException {
-        Workshop.assumeChosen("Wine");
         Workshop workshop = new Workshop(laptop);
         workshop.play();
         laptop.serve("up", "/bundle/bin/jarnetes up --data-dir " + Workshop.DATA, "ready in ");

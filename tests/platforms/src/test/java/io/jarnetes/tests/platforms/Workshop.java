@@ -1,12 +1,9 @@
 package io.jarnetes.tests.platforms;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.jarnetes.tests.support.Sample;
 import io.jarnetes.tests.support.labs.Guide;
 import java.io.IOException;
-import java.util.stream.Stream;
 
 /** What must work on every platform. The data directory has a space and non-Latin letters. */
 record Workshop(Laptop laptop) {
@@ -98,14 +95,5 @@ record Workshop(Laptop laptop) {
         assertThat(laptop.ok(patient + "jarnetes etcdctl get 'я*'")).endsWith("я*\nü\n");
         laptop.kill("etcd");
         laptop.ok("rm -r restored");
-    }
-
-    /**
-     * A workshop takes minutes, so the sample chooses whether it runs under Wine or on the drive.
-     */
-    static void assumeChosen(String place) {
-        assumeTrue(
-                Sample.of("workshops", 1, Stream.of("Wine", "drive")).anyMatch(place::equals),
-                "the sample has chosen the other workshop");
     }
 }

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * same names, with the programs of {@code hack/lib/peers}.
  */
 @Tag("workers")
+@Tag("turn-3")
 @ExtendWith(SharedLab.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

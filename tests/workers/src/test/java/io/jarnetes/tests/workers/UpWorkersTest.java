@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The life of one cluster of {@code up --workers}, in a network without a way out. */
 @Tag("workers")
+@Tag("turn-3")
 class UpWorkersTest {
 
     private static final String CURL = "curl -s --noproxy '*' --max-time 5 ";

@@ -19,6 +19,7 @@ import org.testcontainers.containers.GenericContainer;
 
 /** Breaks worker-2 or the control plane. After each test, the worker's Pod must answer again. */
 @Tag("workers")
+@Tag("turn-3")
 @ExtendWith(SharedLab.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WorkerFailuresTest {

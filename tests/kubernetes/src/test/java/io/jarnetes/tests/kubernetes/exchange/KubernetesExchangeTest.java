@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Upstream's programs and ours take turns in one cluster, and continue each other's work. */
 @Tag("kubernetes")
+@Tag("turn-3")
 class KubernetesExchangeTest {
 
     private static final String JSON = "application/json";

@@ -41,6 +41,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** A cluster with a heap of 256 MiB is filled, killed, started again and cleaned up. */
 @Tag("kubernetes")
+@Tag("turn-2")
 @Timeout(1200)
 class FullClusterTest {
     private static final String FULL = "memory is nearly full";

@@ -11,11 +11,11 @@ import java.util.List;
  * A group of scenarios, and the code that they test: one entry of {@code
  * tests/scenarios/features.txt}.
  *
- * @param usual how many cases run if the code hasn't changed
+ * @param usual how many cases run on average if the code hasn't changed
  * @param seconds roughly what one case adds to a run
  * @param code files and folders
  */
-record Feature(String name, int usual, int seconds, List<String> code) {
+record Feature(String name, double usual, int seconds, List<String> code) {
 
     static List<Feature> all() {
         List<Feature> all = new ArrayList<>();
@@ -25,7 +25,7 @@ record Feature(String name, int usual, int seconds, List<String> code) {
                     all.getLast().code().add(line.strip());
                 } else if (!line.isEmpty() && !line.startsWith("#")) {
                     String[] words = line.split(" +", -1);
-                    int usual = Integer.parseInt(words[1]);
+                    double usual = Double.parseDouble(words[1]);
                     int seconds = Integer.parseInt(words[2]);
                     all.add(new Feature(words[0], usual, seconds, new ArrayList<>()));
                 }

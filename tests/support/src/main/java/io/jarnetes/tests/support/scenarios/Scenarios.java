@@ -119,14 +119,13 @@ public final class Scenarios {
                         .orElseThrow(
                                 () -> new IllegalArgumentException("features.txt lacks " + name));
         long all = features.stream().mapToLong(each -> each.changedFiles(changes)).sum();
-        if (all == 0) {
-            return feature.usual();
-        }
-        int seconds = features.stream().mapToInt(each -> each.usual() * each.seconds()).sum();
-        double share = (double) feature.changedFiles(changes) / all;
+        double seconds = features.stream().mapToDouble(each -> each.usual() * each.seconds()).sum();
+        double share = all == 0 ? 0 : (double) feature.changedFiles(changes) / all;
         double cases =
-                (1 - FOR_CHANGES) * feature.usual()
-                        + FOR_CHANGES * share * seconds / feature.seconds();
+                all == 0
+                        ? feature.usual()
+                        : (1 - FOR_CHANGES) * feature.usual()
+                                + FOR_CHANGES * share * seconds / feature.seconds();
         // The seed rounds, so that a third of a case runs in every third run.
         int rounded = (int) (cases + Sample.random(seed, name + "/size").nextDouble());
         return share > 0 ? Math.max(1, rounded) : rounded;
