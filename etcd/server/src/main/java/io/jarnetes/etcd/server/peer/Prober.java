@@ -34,9 +34,6 @@ final class Prober {
     private final UrlPicker urls;
     private @Nullable ScheduledFuture<?> timer;
 
-    /** Why the last probe failed, so that each reason is logged once; empty if it succeeded. */
-    private volatile String lastError = "";
-
     private volatile boolean probing;
 
     Prober(PeerContext context, long peer, UrlPicker urls) {
@@ -97,23 +94,20 @@ final class Prober {
                     response != null
                             ? "got unexpected HTTP status code " + response.status()
                             : PeerErrors.text(Objects.requireNonNull(failure));
-            if (!error.equals(lastError)) {
-                context.log()
-                        .warn(
-                                "prober detected unhealthy status",
-                                "round-tripper-name",
-                                "ROUND_TRIPPER_RAFT_MESSAGE",
-                                "remote-peer-id",
-                                Ids.hex(peer),
-                                "rtt",
-                                rtt,
-                                "error",
-                                error);
-            }
-            lastError = error;
+            // As upstream, repeat the cause while it lasts: its effects fill the log meanwhile.
+            context.log()
+                    .warn(
+                            "prober detected unhealthy status",
+                            "round-tripper-name",
+                            "ROUND_TRIPPER_RAFT_MESSAGE",
+                            "remote-peer-id",
+                            Ids.hex(peer),
+                            "rtt",
+                            rtt,
+                            "error",
+                            error);
             return;
         }
-        lastError = "";
         context.metrics().roundTrip(peer, rtt.toNanos() / 1e9);
         warnOfDrift(response.text(), rtt);
     }

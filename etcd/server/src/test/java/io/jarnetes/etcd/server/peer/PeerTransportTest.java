@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -147,6 +148,24 @@ final class PeerTransportTest {
                     .isEqualTo("404 404 page not found");
         } finally {
             group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void theReasonForAnUnreachablePeerIsRepeated() throws Exception {
+        try (TestCluster cluster = new TestCluster(2, false)) {
+            cluster.members().getLast().close();
+            RecordingLog log = cluster.members().getFirst().log();
+            Eventually.until(
+                    "three failed probes",
+                    () ->
+                            log.toString()
+                                            .lines()
+                                            .filter(line ->
+                                                    line.contains("prober detected unhealthy"))
+                                            .count()
+                                    >= 3);
         }
     }
 
