@@ -35,6 +35,11 @@ public record KubeletConfig(
         return simulatedNodes.contains(CONTROL_PLANE);
     }
 
+    /** Whether this is the node of the components' mirror Pods. */
+    public boolean isControlPlane(String node) {
+        return hasStaticPods() && node.equals(CONTROL_PLANE);
+    }
+
     /** Whether users' Pods are simulated. The control plane's node doesn't take those. */
     public boolean simulatesWorkloads() {
         return simulatedNodes.size() > (hasStaticPods() ? 1 : 0);

@@ -53,6 +53,6 @@ record Backend(
                             case "portforward" -> "are no ports to forward";
                             default -> "is no server to connect to";
                         }
-                        + "; use real workers for that");
+                        + "; only a cluster with real workers can do that");
     }
 }

@@ -65,6 +65,12 @@ record PodStreams(Listers listers, NodeRoutes nodes) {
         if (node.isEmpty()) {
             throw ApiException.badRequest("pod " + info.name() + " does not have a host assigned");
         }
+        if (nodes.config().isControlPlane(node)
+                && info.namespace().equals("kube-system")
+                && info.subresource().equals("exec")) {
+            throw ApiException.notImplemented(
+                    "the control plane's programs run without containers here, so type the command, such as etcdctl, in your own shell");
+        }
         if (nodes.isSimulated(node)) {
             throw Backend.simulated(info);
         }
