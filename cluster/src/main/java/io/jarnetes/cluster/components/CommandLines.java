@@ -33,6 +33,7 @@ public final class CommandLines {
 
     public static final String POD_RANGE = "10.200.0.0/16";
     public static final String SERVICE_RANGE = "10.0.0.0/24";
+    public static final String SERVICE_ADDRESS = "10.0.0.1";
     public static final String DNS_ADDRESS = "10.0.0.10";
     public static final String NEW_CLUSTER = "--initial-cluster-state=new";
     public static final String EXISTING_CLUSTER = "--initial-cluster-state=existing";

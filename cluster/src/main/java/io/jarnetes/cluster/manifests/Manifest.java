@@ -176,6 +176,37 @@ public record Manifest(Path file, String text, ObjectNode pod, String error) {
         return args().stream().filter(word -> nameOf(word).equals(name)).toList();
     }
 
+    /** The last value of a flag, which is the one that counts; empty if the flag isn't set. */
+    private String value(String name) {
+        return flag(name).isEmpty() ? "" : valueOf(flag(name).getLast());
+    }
+
+    /**
+     * The URLs in a flag's list, without the members' names before them. Each way to write the
+     * loopback address becomes 127.0.0.1.
+     */
+    public List<String> urls(String name) {
+        return flag(name).stream()
+                .flatMap(word -> Stream.of(valueOf(word).split(",", -1)))
+                .map(item -> onLoopback(valueOf(item)))
+                .toList();
+    }
+
+    /** The URL in the form that {@link #urls} returns. */
+    public static String onLoopback(String url) {
+        return url.replaceFirst("//(localhost|0\\.0\\.0\\.0):", "//127.0.0.1:");
+    }
+
+    /** Whether this member of etcd drops all others when it starts. */
+    public boolean forcesNewCluster() {
+        return !value("force-new-cluster").matches("|0|f|F|false|FALSE|False");
+    }
+
+    /** Whether this member of etcd would join a cluster, and not begin one, if it had no data. */
+    public boolean joinsCluster() {
+        return value("initial-cluster-state").equals("existing");
+    }
+
     /** The names of the flags that differ. */
     List<String> differingFlags(Manifest other) {
         return Stream.concat(args().stream(), other.args().stream())

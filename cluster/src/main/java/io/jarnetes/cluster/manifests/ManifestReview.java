@@ -58,7 +58,8 @@ public record ManifestReview(Manifests manifests) {
                     warn.accept("ignored: " + file.error());
                 }
             } else if (file.isComponent() && !components.contains(file.key())) {
-                warn.accept("ignored, because etcd has no such member");
+                warn.accept(
+                        "not started, because that needs `etcdctl member add`, the --initial-cluster flags that it prints, and an empty data folder");
             } else {
                 warnings(file, mounts).forEach(warn);
             }
@@ -77,24 +78,17 @@ public record ManifestReview(Manifests manifests) {
         if (!fields.isEmpty()) {
             warnings.add("these fields have no effect here: " + String.join(", ", fields));
         }
-        List<String> usual = unmounted(original);
-        List<String> flags =
-                unmounted(manifest).stream().filter(flag -> !usual.contains(flag)).toList();
+        List<String> flags = RealNode.unmounted(manifest, original);
         if (mounts && !flags.isEmpty()) {
             warnings.add(
                     "no hostPath is mounted for %s; that works here, but not on a real node"
                             .formatted(String.join(", ", flags)));
         }
+        if (manifest.forcesNewCluster()) {
+            warnings.add(
+                    "--force-new-cluster drops the other members at every start, so remove it once this member runs");
+        }
         return warnings;
-    }
-
-    private static List<String> unmounted(Manifest manifest) {
-        return manifest.args().stream()
-                .filter(word ->
-                        Manifest.namesFile(word)
-                                && manifest.mounted(Manifest.valueOf(word)).isEmpty())
-                .map(word -> "--" + Manifest.nameOf(word))
-                .toList();
     }
 
     private static Stream<String> ignoredFields(String path, JsonNode old, JsonNode now) {
@@ -151,9 +145,9 @@ public record ManifestReview(Manifests manifests) {
                 .anyMatch(flag ->
                         switch (flag) {
                             case "etcd-servers" ->
-                                    Collections.disjoint(urls(manifest, flag), urls(healthy, flag));
+                                    Collections.disjoint(manifest.urls(flag), healthy.urls(flag));
                             case "listen-client-urls", "listen-peer-urls" ->
-                                    !urls(manifest, flag).containsAll(urls(healthy, flag));
+                                    !manifest.urls(flag).containsAll(healthy.urls(flag));
                             case "etcd-cafile",
                                     "etcd-certfile",
                                     "etcd-keyfile",
@@ -181,13 +175,6 @@ public record ManifestReview(Manifests manifests) {
         return manifest.key().equals("kube-apiserver")
                 && manifest.differingFlags(lastHealthy(manifest)).stream()
                         .anyMatch(flag -> flag.matches("authorization-.*|client-ca-file"));
-    }
-
-    private static List<String> urls(Manifest manifest, String flag) {
-        return manifest.flag(flag).stream()
-                .flatMap(word -> Stream.of(Manifest.valueOf(word).split(",", -1)))
-                .map(url -> url.replaceFirst("//(localhost|0\\.0\\.0\\.0):", "//127.0.0.1:"))
-                .toList();
     }
 
     static String change(Manifest old, Manifest now, String flag) {

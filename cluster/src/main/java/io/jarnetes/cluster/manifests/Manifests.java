@@ -86,15 +86,10 @@ public record Manifests(Path dir) {
         return state(Manifest.podName(component) + ".yaml");
     }
 
-    /**
-     * Reads all files except hidden files and editors' temporary files. A missing folder counts as
-     * empty.
-     */
+    /** Reads all files that aren't hidden, as a kubelet does. A missing folder counts as empty. */
     public List<Manifest> files() {
         try (Stream<Path> files = Folders.list(folder())) {
-            return files.filter(file ->
-                            !String.valueOf(file.getFileName())
-                                    .matches("[.#].*|.*(~|\\.sw.|\\.tmp|___)"))
+            return files.filter(file -> !String.valueOf(file.getFileName()).startsWith("."))
                     .filter(Files::isRegularFile)
                     .sorted()
                     .map(Manifest::read)
@@ -247,20 +242,15 @@ public record Manifests(Path dir) {
         }
     }
 
-    /** Moves away the manifest of a removed member; returns false if that was done before. */
-    public boolean retire(String member) {
-        if (Files.notExists(lastHealthy(member))) {
-            return false;
-        }
+    /**
+     * Deletes the last healthy manifest of a removed member. A new member of that name then gets a
+     * first manifest, unless the user has one for it.
+     */
+    public void forget(String member) {
         try {
-            Manifest manifest = find(member).orElse(null);
-            if (manifest != null) {
-                write(state("removed").resolve(manifest.fileName()), manifest.text());
-                Files.delete(manifest.file());
-            }
-            return Files.deleteIfExists(lastHealthy(member));
+            Files.deleteIfExists(lastHealthy(member));
         } catch (IOException e) {
-            throw UserException.because("the manifest of " + member + " can't be removed", e);
+            throw UserException.because(lastHealthy(member) + " can't be deleted", e);
         }
     }
 

@@ -20,6 +20,8 @@ import io.jarnetes.cluster.directory.MemberSlot;
 import io.jarnetes.cluster.directory.Policy;
 import io.jarnetes.cluster.directory.Prompt;
 import io.jarnetes.cluster.directory.Swap;
+import io.jarnetes.cluster.manifests.Manifest;
+import io.jarnetes.cluster.manifests.Manifests;
 import io.jarnetes.etcd.storage.membership.RaftCluster;
 import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.launcher.UpOptions;
@@ -144,6 +146,24 @@ public final class MemberStarts implements Switches.NewMembers, AutoCloseable {
             membership.admit(name);
         }
         components.add(lines.line(lines.slot(name).orElseThrow()));
+    }
+
+    /**
+     * Starts the added member whose peer URL this manifest has, if there is one.
+     *
+     * @throws UserException if there is, but it can't start
+     */
+    public synchronized void join(Manifest manifest) {
+        String name = manifest.key();
+        // A removed member of this name holds its ports until it has been retired.
+        if (following
+                && MemberSlot.isName(name)
+                && !lines.isMember(name)
+                && !runs(name)
+                && membership.admit(new Applicant(manifest, Manifests.memberFolder(dir, name)))) {
+            components.add(lines.line(lines.slot(name).orElseThrow()));
+            components.start(name);
+        }
     }
 
     @Override

@@ -79,11 +79,13 @@ record MemberUrls(UpOptions options, CommandLines lines) {
                         port -> lines.ports().has(port) || isPeerPort(port, others)));
     }
 
-    int freeClientPort(String name, List<Member> all) {
+    int freeClientPort(String name, List<Integer> wanted, List<Member> all) {
         int before = lines.slot(name).map(MemberSlot::clientPort).orElse(0);
+        List<Integer> ports = new ArrayList<>(wanted);
+        ports.addAll(Ports.clientPortsFor(options, MemberSlot.numberOf(name), before));
         return Ports.firstFree(
                 options.bindAddress(),
-                Ports.clientPortsFor(options, MemberSlot.numberOf(name), before),
+                ports,
                 port -> lines.ports().has(port) || isPeerPort(port, all));
     }
 

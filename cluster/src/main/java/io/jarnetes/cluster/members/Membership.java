@@ -12,6 +12,7 @@ import io.jarnetes.cluster.directory.MemberSlot;
 import io.jarnetes.cluster.directory.MemberSlot.Role;
 import io.jarnetes.cluster.directory.Policy;
 import io.jarnetes.cluster.directory.Prompt;
+import io.jarnetes.cluster.manifests.Manifests;
 import io.jarnetes.cluster.text.Command;
 import io.jarnetes.cluster.text.EtcdRoot;
 import io.jarnetes.etcd.storage.membership.Member;
@@ -98,7 +99,9 @@ final class Membership {
             adoptFolders();
         } while (lines.members().size() > before);
         InterruptedRemoval.finish(lines).ifPresent(this::markRemoved);
-        List<MemberData> all = oneCluster.checkAll();
+        Optional<Survivor> survivor = Manifests.of(dir).map(all -> new Survivor(all, lines));
+        survivor.flatMap(Survivor::restoredAlone).ifPresent(this::keepOnly);
+        List<MemberData> all = oneCluster.checkAll(survivor.filter(Survivor::isForced).isPresent());
         // If all folders were deleted while `up` ran, keep the old list, so that no member starts
         // empty.
         if (!all.isEmpty()) {
@@ -120,6 +123,18 @@ final class Membership {
         notices.accept("finished the removal of " + gone.name() + ", which was interrupted");
     }
 
+    private void keepOnly(String name) {
+        if (lines.members().size() > 1) {
+            store(
+                    lines.ports().members().stream()
+                            .map(slot -> slot.name().equals(name) ? slot : slot.removed())
+                            .toList());
+            notices.accept(
+                    name
+                            + " was restored as a cluster of one, so the others are no longer members; their folders stay as they are");
+        }
+    }
+
     /** Gives slots to members that have joined without {@code up}, or whose slots were lost. */
     private void adoptFolders() {
         List<Path> folders = MemberFile.folders(dir);
@@ -129,7 +144,11 @@ final class Membership {
         }
         List<MemberData> all =
                 folders.stream().flatMap(folder -> MemberData.read(folder).stream()).toList();
-        List<MemberData> ours = all.stream().filter(data -> lines.isMember(data.name())).toList();
+        // A manifest may name another folder, and leave outdated data in the usual one.
+        List<MemberData> ours =
+                lines.members().stream()
+                        .flatMap(member -> MemberData.read(member.name(), member.folder()).stream())
+                        .toList();
         // A removed member may still list itself, so trust only the current members' lists.
         MemberList newest = MemberData.newestList(ours.isEmpty() ? all : ours);
         for (MemberData data : all) {
@@ -146,8 +165,7 @@ final class Membership {
 
     /** Takes a running member's list, unless another member is ahead of it. */
     synchronized void follow(MemberList newer) {
-        if (list.isEmpty()
-                || (newer.clusterId() == list.clusterId() && newer.index() > list.index())) {
+        if (list.isEmpty() || newer.follows(list)) {
             list = newer;
             match();
         }
@@ -291,12 +309,8 @@ final class Membership {
      * @throws UserException if no member was added, or the added one can't start
      */
     synchronized void admit(String name) {
-        if (lines.members().size() >= UpOptions.MOST_MEMBERS) {
-            throw new UserException(
-                    "`up` runs at most %d members of etcd; remove one with `etcdctl member remove ID`"
-                            .formatted(UpOptions.MOST_MEMBERS));
-        }
-        Path folder = dir.resolve(name);
+        requireRoom();
+        Path folder = Manifests.memberFolder(dir, name);
         Member member =
                 unstarted().stream()
                         .min(Comparator.comparingInt(each -> rank(each, name)))
@@ -305,6 +319,39 @@ final class Membership {
             throw refusal(advice().unstarted(name, member).clearing(folder));
         }
         assign(name, member);
+    }
+
+    /**
+     * Gives a manifest's name to the added member that has its peer URL.
+     *
+     * @return false if no such member was added
+     * @throws UserException if it was, but can't start
+     */
+    synchronized boolean admit(Applicant applicant) {
+        String name = applicant.manifest().key();
+        Member member =
+                unstarted().stream().filter(applicant::hasPeerUrlOf).findFirst().orElse(null);
+        if (member == null) {
+            return false;
+        }
+        requireRoom();
+        Optional<String> obstacle =
+                applicant
+                        .obstacle(list)
+                        .or(() -> advice().obstacle(name, member).map(Advice::cause));
+        if (obstacle.isPresent()) {
+            throw new UserException(obstacle.get());
+        }
+        assign(name, member, applicant.clientPorts());
+        return true;
+    }
+
+    private void requireRoom() {
+        if (lines.members().size() >= UpOptions.MOST_MEMBERS) {
+            throw new UserException(
+                    "`up` runs at most %d members of etcd; remove one with `etcdctl member remove ID`"
+                            .formatted(UpOptions.MOST_MEMBERS));
+        }
     }
 
     /** Lower is better: this name's peer port, then an unrelated port, then another name's port. */
@@ -316,12 +363,16 @@ final class Membership {
     }
 
     private void assign(String name, Member member) {
+        assign(name, member, List.of());
+    }
+
+    private void assign(String name, Member member, List<Integer> wantedClientPorts) {
         List<MemberSlot> slots = new ArrayList<>(lines.ports().members());
         slots.removeIf(slot -> slot.name().equals(name));
         slots.add(
                 new MemberSlot(
                         MemberSlot.numberOf(name),
-                        urls.freeClientPort(name, list.members()),
+                        urls.freeClientPort(name, wantedClientPorts, list.members()),
                         urls.peerPort(member),
                         role(member)));
         slots.sort(Comparator.comparingInt(MemberSlot::number));

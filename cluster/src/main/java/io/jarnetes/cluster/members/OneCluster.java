@@ -58,10 +58,19 @@ public final class OneCluster {
      * @return the data that could be read, except that of members which the others have removed
      * @throws UserException if they don't form one cluster
      */
-    public synchronized List<MemberData> checkAll() {
+    public List<MemberData> checkAll() {
+        return checkAll(false);
+    }
+
+    /**
+     * @param forced whether a member is about to drop the others, which then need no data
+     */
+    synchronized List<MemberData> checkAll(boolean forced) {
         List<MemberData> all = read();
         requireAgreement(all);
-        checkMissing(all);
+        if (!forced) {
+            checkMissing(all);
+        }
         all.stream().filter(MemberData::justRestored).forEach(this::checkUrls);
         all.forEach(this::checkName);
         empty.clear();

@@ -1,6 +1,6 @@
 /**
  * Lets {@code up} follow {@code etcdctl member}. {@link io.jarnetes.cluster.members.MemberStarts}
- * is the whole surface.
+ * does that, and {@link io.jarnetes.cluster.members.Survivor} judges the ways out of a lost quorum.
  *
  * <p>etcd's own data says who the members are; {@code up} only adds names and client ports. A
  * member without data begins a cluster only if there is none. Otherwise it joins, and only under an

@@ -6,6 +6,7 @@ import io.jarnetes.cluster.directory.MemberData;
 import io.jarnetes.cluster.directory.Policy;
 import io.jarnetes.cluster.manifests.Manifest;
 import io.jarnetes.cluster.manifests.Manifests;
+import io.jarnetes.cluster.members.Survivor;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.text.GoQuote;
@@ -66,7 +67,11 @@ public final class ManifestRules {
             if (folder.endsWith("member") && MemberData.exists(folder.resolveSibling(""))) {
                 return refused(folder + " is inside a data folder of etcd; use its parent");
             }
-            if (!MemberData.exists(folder)) {
+            // Membership lets an empty member join only under an ID that has never run.
+            boolean joins =
+                    manifest.joinsCluster()
+                            && others.stream().anyMatch(other -> MemberData.exists(other.folder()));
+            if (!MemberData.exists(folder) && !joins) {
                 String cure =
                         "restore a snapshot into it with `etcdutl snapshot restore FILE --data-dir FOLDER`";
                 return Optional.of(
@@ -80,17 +85,23 @@ public final class ManifestRules {
                 return refused(folder + " belongs to another member");
             }
         }
-        String recovery = "to recover a cluster, use `jarnetes snapshot restore`";
-        return Stream.concat(
-                        Stream.of("wal-dir", "config-file"),
-                        others.isEmpty() ? Stream.<String>empty() : Stream.of("force-new-cluster"))
+        List<String> rivals =
+                manifest.forcesNewCluster()
+                        ? new Survivor(manifests, lines).rivalsOf(manifest.key())
+                        : List.of();
+        if (!rivals.isEmpty()) {
+            return refused(
+                    "--force-new-cluster would make two clusters, because %s can go on without this member; remove the flag, or move their manifests away"
+                            .formatted(String.join(" and ", rivals)));
+        }
+        return Stream.of("wal-dir", "config-file")
                 .filter(flag -> !manifest.flag(flag).isEmpty())
                 .findFirst()
-                .map(flag ->
-                        "--"
-                                + flag
-                                + " would separate this member from its data or from the others")
-                .map(cause -> new Failure(Failure.Kind.OTHER, "", cause, policy.cure(recovery)));
+                .flatMap(flag ->
+                        refused(
+                                "--"
+                                        + flag
+                                        + " isn't supported here, because other commands wouldn't find the member's data"));
     }
 
     private static Optional<Failure> refused(String why) {

@@ -62,6 +62,14 @@ final class ReplacedData {
         healthy(name);
     }
 
+    /** A member that drops the others may have been behind them. */
+    void mayHaveGoneBack() {
+        components.statuses().stream()
+                .map(ComponentStatus::name)
+                .filter(name -> !MemberSlot.isName(name))
+                .forEach(stale::add);
+    }
+
     /** The running components whose caches become stale if the given components restart now. */
     List<String> outdatedBy(Collection<String> restarted) {
         List<String> others =

@@ -15,6 +15,7 @@ import io.jarnetes.cluster.manifests.Manifest;
 import io.jarnetes.cluster.manifests.ManifestReview;
 import io.jarnetes.cluster.manifests.ManifestWriter;
 import io.jarnetes.cluster.manifests.Manifests;
+import io.jarnetes.cluster.members.MemberStarts;
 import io.jarnetes.cluster.network.ApiProbe;
 import io.jarnetes.cluster.observe.ComponentHealth;
 import io.jarnetes.cluster.observe.HealthCheck;
@@ -80,6 +81,7 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
     private final ServerTime time;
     private final Consumer<String> notices;
     private final ReplacedData data;
+    private final Joins joins;
     private final StopSignal signal = new StopSignal();
     private final AtomicLong polls = new AtomicLong();
     private final Map<String, Active> active = new ConcurrentHashMap<>();
@@ -103,6 +105,7 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
             Policy policy,
             CommandLines lines,
             Components components,
+            MemberStarts starts,
             ServerTime time,
             Consumer<String> notices) {
         this.manifests = manifests;
@@ -112,6 +115,7 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
         this.time = time;
         this.notices = notices;
         this.data = new ReplacedData(manifests.dir(), components);
+        this.joins = new Joins(starts, this::notice);
     }
 
     /**
@@ -140,6 +144,9 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
             } catch (UserException e) {
                 run.fail(Sentence.of(e));
                 throw e;
+            }
+            if (next.manifest().forcesNewCluster() && lines.members().size() > 1) {
+                data.mayHaveGoneBack();
             }
         } else {
             component = starter.start(line, program -> program);
@@ -201,6 +208,7 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
                 () -> {
                     polls.incrementAndGet();
                     apply(changes());
+                    joins.offer(withoutMember());
                 });
         repeat("probes", PROBE_PERIOD, this::probe);
     }
@@ -246,12 +254,10 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
         List<Manifest> before = files;
         files = manifests.files();
         // Wait until two polls agree: an editor may empty or rename a file while saving it.
-        if (!followsEdits
-                || !files.equals(before)
-                || signal.isStopped()
-                || retireRemovedMembers()) {
+        if (!followsEdits || !files.equals(before) || signal.isStopped()) {
             return Map.of();
         }
+        forgetRemovedMembers();
         Map<String, Manifest> chosen = Manifests.chosen(files);
         if (!files.equals(reviewed)) {
             reviewed = files;
@@ -275,15 +281,27 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
         return changes;
     }
 
-    private boolean retireRemovedMembers() {
-        boolean any = false;
+    private void forgetRemovedMembers() {
         for (MemberSlot slot : lines.ports().members()) {
             if (!slot.isMember()) {
                 applied.remove(slot.name());
-                any |= manifests.retire(slot.name());
+                active.remove(slot.name());
+                manifests.forget(slot.name());
             }
         }
-        return any;
+    }
+
+    /** The manifests of etcd that belong to no member, once their files have settled. */
+    private synchronized List<Manifest> withoutMember() {
+        if (!followsEdits || !files.equals(reviewed)) {
+            return List.of();
+        }
+        return Manifests.chosen(files).values().stream()
+                .filter(each ->
+                        each.isValid()
+                                && MemberSlot.isName(each.key())
+                                && !lines.isMember(each.key()))
+                .toList();
     }
 
     private void apply(Map<String, Boolean> changes) {
@@ -297,7 +315,7 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
             } else if (changes.containsKey(name)) {
                 notice("starting " + name + " with its new manifest");
                 restarted.add(name);
-            } else if (changes.containsValue(true)
+            } else if (!changes.isEmpty()
                     && (status.state() == State.FAILED || status.state() == State.WAITING)
                     && active.containsKey(name)) {
                 // The change to another manifest may have fixed this component too.
@@ -305,7 +323,8 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
             }
         }
         if (restarted.addAll(data.outdatedBy(restarted))) {
-            notice("restarting the other components, because etcd's data was replaced");
+            notice(
+                    "restarting the other components, because their caches may be newer than etcd's data");
         }
         if (!restarted.isEmpty()) {
             components.restart(

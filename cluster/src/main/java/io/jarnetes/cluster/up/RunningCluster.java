@@ -115,7 +115,13 @@ public final class RunningCluster implements AutoCloseable {
                 manifests == null
                         ? null
                         : new StaticPods(
-                                manifests, policy(), lines, components, time, progress::notice);
+                                manifests,
+                                policy(),
+                                lines,
+                                components,
+                                starts,
+                                time,
+                                progress::notice);
         ProgramStarter.Parts parts =
                 new ProgramStarter.Parts(
                         options,

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -139,10 +140,9 @@ class ManifestsTest {
     }
 
     @Test
-    void copiesAndIdleFieldsAreReportedButEditorsFilesAreNot() throws IOException {
+    void copiesAndIdleFieldsAreReportedButHiddenFilesAreNot() throws IOException {
         Path file = start("--v=0").file();
-        for (String name :
-                List.of("a.yaml", "etcd.yaml.bak", "etcd.yaml~", ".etcd.yaml.swp", "#etcd.yaml#")) {
+        for (String name : List.of("a.yaml", "etcd.yaml.bak", "etcd.yaml~", ".etcd.yaml.swp")) {
             Files.copy(file, file.resolveSibling(name));
         }
         Files.createFile(file.resolveSibling("4913"));
@@ -156,7 +156,39 @@ class ManifestsTest {
                         text ->
                                 assertThat(text)
                                         .endsWith(": spec.containers[0].env, spec.hostNetwork"),
-                        text -> assertThat(text).startsWith("manifests/etcd.yaml.bak: ignored"));
+                        text -> assertThat(text).startsWith("manifests/etcd.yaml.bak: ignored"),
+                        text -> assertThat(text).startsWith("manifests/etcd.yaml~: ignored"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--v=0, --v=1, ''",
+        "--v=0, --force-new-cluster=false, ''",
+        "--v=0, --force-new-cluster, FORCED --force-new-cluster",
+        "--v=0, --cert-file=/elsewhere.crt, UNMOUNTED --cert-file",
+        "jarnetes/etcd, jarnetes/etc, FIELD image",
+        "'hostNetwork: true', 'hostNetwork: false', FIELD hostNetwork"
+    })
+    void someEditsWouldFailOnARealNode(String old, String now, String fault) throws IOException {
+        start("--v=0");
+        edit(old, now);
+        assertThat(faultsOnARealNode()).isEqualTo(fault);
+    }
+
+    @Test
+    void onlyACopyThatDiffersWouldFailOnARealNode() throws IOException {
+        Path file = start("--v=0").file();
+        Files.copy(file, file.resolveSibling("etcd.yaml~"));
+        assertThat(faultsOnARealNode()).isEmpty();
+        edit("--v=0", "--v=1");
+        assertThat(faultsOnARealNode()).isEqualTo("COPY etcd.yaml~");
+    }
+
+    private String faultsOnARealNode() {
+        return new RealNode(manifests())
+                .faults(List.of(ETCD, "etcd-2")).stream()
+                        .map(fault -> fault.kind() + " " + fault.detail())
+                        .collect(Collectors.joining(", "));
     }
 
     @ParameterizedTest

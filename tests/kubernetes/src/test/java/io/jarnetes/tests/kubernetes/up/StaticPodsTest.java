@@ -152,7 +152,8 @@ class StaticPodsTest {
         assertThat(ok("ls manifests")).contains("etcd-2.yaml");
         await("etcdctl member remove " + id, "removed|member not found");
         await(K + "get pod etcd-2-controlplane", "NotFound");
-        assertThat(ok("ls manifests")).doesNotContain("etcd-2.yaml");
+        assertThat(awaitHealthyStatus()).contains("etcd-2.yaml: not started");
+        await(K + "exec etcd-controlplane -- etcdctl version", "in your own shell");
         deploy("web");
     }
 

@@ -1,0 +1,40 @@
+package io.jarnetes.cluster.staticpods;
+
+import io.jarnetes.cluster.manifests.Manifest;
+import io.jarnetes.cluster.members.MemberStarts;
+import io.jarnetes.launcher.text.UserException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Starts added members of etcd from their manifests. A kubelet would restart such a Pod until it
+ * can join, so the manifest, {@code member add} and the empty folder may come in any order.
+ */
+final class Joins {
+
+    private final MemberStarts starts;
+    private final Consumer<String> notices;
+    private List<String> reported = List.of();
+
+    Joins(MemberStarts starts, Consumer<String> notices) {
+        this.starts = starts;
+        this.notices = notices;
+    }
+
+    /** Reports each obstacle once. Only the thread that polls the manifests calls this. */
+    void offer(List<Manifest> manifests) {
+        List<String> obstacles = new ArrayList<>();
+        for (Manifest manifest : manifests) {
+            try {
+                starts.join(manifest);
+            } catch (UserException e) {
+                obstacles.add(
+                        "manifests/%s: not started: %s"
+                                .formatted(manifest.fileName(), e.getMessage()));
+            }
+        }
+        obstacles.stream().filter(text -> !reported.contains(text)).forEach(notices);
+        reported = obstacles;
+    }
+}
