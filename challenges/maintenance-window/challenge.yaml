@@ -26,9 +26,9 @@ goals:
   - text: The components do their work as the same users as before, with no more permissions.
     zh-TW: 各元件以原本的身分正常工作，權限也沒有變大。
     checks:
+      - no-new-permissions: {}
+      # RBAC isn't the only way to allow a request.
       - cannot: {user: "system:kube-proxy", verb: list, resource: secrets}
-      - cannot: {user: "system:kube-proxy", verb: update, resource: leases, namespace: kube-system}
-      - cannot: {user: "system:kube-controller-manager", verb: create, resource: clusterrolebindings}
       # The Pods come first, so that the reason doesn't name the second cause.
       - ready: {object: deployment/web, namespace: shop, replicas: 3}
       - certificate: pki/kube-controller-manager.crt

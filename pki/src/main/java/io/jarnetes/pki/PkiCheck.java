@@ -103,6 +103,11 @@ public final class PkiCheck {
         return PkiException.thrownBy(() -> requirePair(profile, file, key, trusted)).isEmpty();
     }
 
+    /** Whether an accepted certificate is valid for this name or address too. */
+    public static boolean isValidFor(Path file, String host) {
+        return !ServingNames.lacksAny(PemFiles.certificate(file), List.of(host));
+    }
+
     /** Whether a kubeconfig at any path would work; true for a profile that has none. */
     public boolean acceptsKubeconfig(Profile profile, Path file, List<X509Certificate> trusted) {
         return !PkiDirectory.hasKubeconfig(profile)

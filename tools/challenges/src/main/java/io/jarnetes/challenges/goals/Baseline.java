@@ -44,6 +44,11 @@ public final class Baseline {
     /** Only in memory, and only during the set-up. */
     private final List<KubeObject> applied = new ArrayList<>();
 
+    /**
+     * The healthy cluster's roles and bindings, and then those that were applied. Only in memory.
+     */
+    private final List<KubeObject> rbac = new ArrayList<>();
+
     private Baseline(Path dir, ObjectNode saved, @Nullable Goals goals) {
         this.dir = dir;
         this.saved = saved;
@@ -53,10 +58,15 @@ public final class Baseline {
     /** Call this on the healthy cluster, before the first step. */
     public static Baseline begin(Path dir, Goals goals) {
         ObjectNode saved = Json.of("salt", UUID.randomUUID().toString());
+        Baseline baseline = new Baseline(dir, saved, goals);
         try (Observer observer = Observer.of(dir, Load.stretch(ApiProbe.STARTING))) {
             saved.put("cluster", uidOf(observer.api()));
+            for (String resource : Grant.SOURCES) {
+                JsonNode list = observer.api().client().get("/apis/" + Grant.API + "/" + resource);
+                Trees.objects(list, "items")
+                        .forEach(item -> baseline.rbac.add(KubeObject.of(item)));
+            }
         }
-        Baseline baseline = new Baseline(dir, saved, goals);
         PkiDirectory pki = ClusterPki.ofLastStart(dir).directory();
         for (Profile.Authority each : List.of(Profile.Authority.CLUSTER, Profile.Authority.ETCD)) {
             baseline.record(
@@ -71,6 +81,9 @@ public final class Baseline {
     public void applied(ObjectNode answer) {
         KubeObject object = KubeObject.of(answer.deepCopy());
         applied.add(object);
+        if (object.apiVersion().equals(Grant.API)) {
+            rbac.add(object);
+        }
         if (object.kind().equals("CustomResourceDefinition")) {
             JsonNode spec = object.spec().deepCopy();
             Trees.objects(spec, "versions").forEach(version -> version.retain("name", "served"));
@@ -112,6 +125,10 @@ public final class Baseline {
     /** Identifies the cluster, also after a restore. The read needs etcd's quorum. */
     static String uidOf(ApiProbe api) {
         return Trees.uid(api.client().get(Resource.NAMESPACES.path("", "kube-system")));
+    }
+
+    List<KubeObject> rbac() {
+        return rbac;
     }
 
     String clusterUid() {

@@ -1,6 +1,7 @@
 package io.jarnetes.challenges.goals;
 
 import io.jarnetes.challenges.format.Entry;
+import io.jarnetes.cluster.components.CommandLines;
 import io.jarnetes.cluster.components.Switches;
 import io.jarnetes.cluster.observe.LeaderLease;
 import io.jarnetes.pki.PkiCheck;
@@ -37,6 +38,12 @@ final class Certificates {
                     new Use("etcd/server", "etcd-", "cert-file", "key-file"),
                     new Use("etcd/peer", "etcd-", "peer-cert-file", "peer-key-file"));
 
+    /**
+     * The address that Pods get in their environment, and the name that many clients use instead.
+     */
+    private static final List<String> NAMES_FOR_PODS =
+            List.of("kubernetes.default.svc", CommandLines.SERVICE_ADDRESS);
+
     private Certificates() {}
 
     static Rule parse(Entry entry) {
@@ -72,6 +79,9 @@ final class Certificates {
         List<String> components = List.of(use.components());
         if (use.components().equals(Inspection.API_SERVER)) {
             requirePair(cluster, Inspection.API_SERVER, use, trusted);
+            Path file = path(cluster, Inspection.API_SERVER, use.certificate());
+            NAMES_FOR_PODS.forEach(name ->
+                    Shortfall.NO_POD_ACCESS.failUnless(PkiCheck.isValidFor(file, name), name));
             var _ = cluster.getWithoutEtcd("/version");
         } else {
             components = EtcdMember.all(cluster).stream().map(EtcdMember::name).toList();

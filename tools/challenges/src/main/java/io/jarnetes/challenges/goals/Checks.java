@@ -35,6 +35,7 @@ public final class Checks {
         RequestChecks requests = new RequestChecks(this, folder);
         parsers.put("can", entry -> requests.can(entry, true));
         parsers.put("cannot", entry -> requests.can(entry, false));
+        parsers.put("no-new-permissions", requests::noNewPermissions);
         parsers.put("admits", entry -> requests.admits(entry, true));
         parsers.put("refuses", entry -> requests.admits(entry, false));
         parsers.put("writable", EtcdChecks::writable);

@@ -10,13 +10,20 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A JSONPath of a check. */
-record FieldPath(JsonPath path) {
+/**
+ * A JSONPath of a check.
+ *
+ * @param name the path for a student, without its leading dots and its filters, which may quote a
+ *     value
+ */
+record FieldPath(JsonPath path, String name) {
 
     static FieldPath parse(Entry entry) {
         String text = entry.matching("[.$].*|\\{[.$].*}", "a JSONPath, such as .spec.replicas");
+        String bare = text.replaceFirst("^\\{(.*)}$", "$1");
         try {
-            return new FieldPath(JsonPath.parse(text.replaceFirst("^\\{(.*)}$", "$1")));
+            return new FieldPath(
+                    JsonPath.parse(bare), bare.replaceAll("^[$.]+|\\[\\?.*?\\)]|\\\\", ""));
         } catch (JsonPathException e) {
             throw entry.mistake("this JSONPath is invalid: " + e.getMessage());
         }

@@ -87,11 +87,11 @@ record ObjectChecks(Checks checks) {
         return cluster -> {
             List<String> values =
                     path.values(cluster.object(object))
-                            .orElseThrow(() -> Shortfall.DIFFERENT.unknown(object));
+                            .orElseThrow(() -> Shortfall.DIFFERENT.unknown(object, path.name()));
             try {
-                Shortfall.DIFFERENT.failUnless(wanted.test(values), object);
+                Shortfall.DIFFERENT.failUnless(wanted.test(values), object, path.name());
             } catch (RegexpException tooSlow) {
-                throw Shortfall.DIFFERENT.unknown(object);
+                throw Shortfall.DIFFERENT.unknown(object, path.name());
             }
         };
     }

@@ -4,12 +4,15 @@ import io.jarnetes.challenges.format.Entry;
 import io.jarnetes.challenges.format.Folder;
 import io.jarnetes.cluster.network.Answer;
 import io.jarnetes.cluster.observe.UpstreamTexts;
+import io.jarnetes.inspect.registry.Printable;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.Json;
+import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The checks that ask the API server what it would allow. None of the requests is stored. */
@@ -23,11 +26,7 @@ record RequestChecks(Checks checks, Folder folder) {
 
     Rule can(Entry entry, boolean wanted) {
         entry.keys("user", "groups", "verb", "resource", "subresource", "name", "namespace");
-        String user =
-                entry.get("user")
-                        .matching(
-                                "system:serviceaccount:[^:]+:[^:]+|(?!system:serviceaccount).+",
-                                "a user's name, or system:serviceaccount:NAMESPACE:NAME");
+        String user = user(entry);
         List<String> groups = groups(user, entry);
         String verb = entry.get("verb").oneOf(VERBS);
         String kind =
@@ -64,6 +63,60 @@ record RequestChecks(Checks checks, Folder folder) {
                                             attributes));
             (wanted ? Shortfall.FORBIDDEN : Shortfall.ALLOWED)
                     .failUnless(allowed == wanted, user, verb, kind);
+        };
+    }
+
+    private static String user(Entry entry) {
+        return entry.get("user")
+                .matching(
+                        "system:serviceaccount:[^:]+:[^:]+|(?!system:serviceaccount).+",
+                        "a user's name, or system:serviceaccount:NAMESPACE:NAME");
+    }
+
+    /** Compares all of RBAC with the set-up's, because no list of {@code cannot} is complete. */
+    Rule noNewPermissions(Entry entry) {
+        List<Function<Inspection, List<Grant>>> exceptions =
+                entry.keys("except").orEmpty("except").list().stream()
+                        .map(this::exception)
+                        .toList();
+        checks.afterSetup(baseline ->
+                Grant.allOf(baseline.rbac()).forEach(grant -> baseline.record(grant.key(), "")));
+        return cluster -> {
+            List<Grant> excepted =
+                    exceptions.stream().flatMap(each -> each.apply(cluster).stream()).toList();
+            List<KubeObject> rbac =
+                    Grant.SOURCES.stream()
+                            .flatMap(kind -> cluster.list(cluster.resource(kind), "", "").stream())
+                            .toList();
+            for (Grant grant : Grant.allOf(rbac)) {
+                Shortfall.ALLOWED.failUnless(
+                        grant.andWider()
+                                .anyMatch(wider ->
+                                        cluster.baseline.has(wider.key())
+                                                || excepted.contains(wider)),
+                        Printable.text(grant.subject()),
+                        Printable.text(grant.verb()),
+                        Printable.text(grant.resource()));
+            }
+        };
+    }
+
+    private Function<Inspection, List<Grant>> exception(Entry entry) {
+        String user = user(entry.keys("user", "verbs", "resource", "namespace"));
+        List<String> verbs =
+                Checks.nonEmpty(entry.get("verbs")).stream()
+                        .map(verb -> verb.oneOf(VERBS))
+                        .toList();
+        String kind = entry.get("resource").matching(Kinds.NAME, "a resource type, such as pods");
+        checks.requireKind(entry, kind);
+        String namespace = ObjectRef.namespace(entry, "");
+        return cluster -> {
+            Resource resource = cluster.resource(kind);
+            return verbs.stream()
+                    .map(verb ->
+                            new Grant(
+                                    user, namespace, verb, resource.group(), resource.plural(), ""))
+                    .toList();
         };
     }
 

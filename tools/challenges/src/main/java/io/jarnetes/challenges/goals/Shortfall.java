@@ -24,7 +24,7 @@ enum Shortfall {
     EXISTS("%s still exists.", "%s 仍然存在。"),
     REPLACED("%s isn't the original object.", "%s 不是原來的物件。"),
     CHANGED("%s doesn't have its original content.", "%s 的內容和原來的不同。"),
-    DIFFERENT("%s isn't as the goal requires.", "%s 還不符合目標的要求。"),
+    DIFFERENT("In %s, the field %s isn't as the goal requires.", "%s 的欄位 %s 還不符合目標的要求。"),
     NOT_READY("%s isn't ready.", "%s 尚未就緒。"),
     READY_PODS("%s has too few ready Pods (%s).", "%s 就緒的 Pod 太少（%s 個）。"),
     ROLLING("The rollout of %s isn't complete.", "%s 的 rollout 尚未完成。"),
@@ -51,6 +51,19 @@ enum Shortfall {
     OTHER_CA(
             "Clients with the original CA don't trust this cluster.",
             "使用原本 CA 的 client 不信任這個 cluster。"),
+    NO_POD_ACCESS(
+            "Pods wouldn't trust the API server, because its certificate lacks the name %s.",
+            "API server 的憑證缺少 %s 這個名稱，所以 Pod 不會信任它。"),
+    UNMOUNTED(
+            "In %s, no volume has the path of %s, so the container wouldn't see those files.",
+            "在 %s 中，沒有 volume 包含 %s 的路徑，所以容器看不到那些檔案。"),
+    FIELD_CHANGED("%s needs its original %s.", "%s 需要原本的 %s。"),
+    COPY(
+            "A kubelet might run %2$s instead of %1$s. Keep copies in another folder.",
+            "kubelet 可能會執行 %2$s，而不是 %1$s。請把副本放到別的資料夾。"),
+    FORCED(
+            "%s still has %s, which would drop the other members at its next restart.",
+            "%s 仍然有 %s，下次重新啟動時會把其他 member 全部移除。"),
     NO_VALUES("Nothing is stored under %s.", "%s 底下沒有任何資料。"),
     NOT_ENCRYPTED(
             "Not everything under %s is encrypted as the goal requires.", "%s 底下還有資料沒有依照目標加密。"),

@@ -6,6 +6,7 @@ import io.jarnetes.challenges.files.ChallengeFiles;
 import io.jarnetes.challenges.format.Folder;
 import io.jarnetes.challenges.goals.Launch;
 import io.jarnetes.challenges.goals.Outcome;
+import io.jarnetes.challenges.goals.RealNodeGoal;
 import io.jarnetes.challenges.setup.Stage;
 import io.jarnetes.cluster.components.Activities;
 import io.jarnetes.cluster.components.CommandLines;
@@ -168,6 +169,10 @@ public final class RunningChallenge implements Extension {
             return List.of();
         }
         List<Outcome> goals = challenge.goals().evaluate(dir);
+        // A teacher's solution may rely on what works only here.
+        if (attempt.source().isEmpty()) {
+            goals = RealNodeGoal.addTo(goals, dir);
+        }
         if (goals.stream().allMatch(Outcome::met)) {
             attempt.recordSolved();
         }
