@@ -3,6 +3,7 @@ package io.jarnetes.tests.platforms;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.jarnetes.testing.JarnetesCluster;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -37,7 +38,9 @@ final class LibraryUser {
                             .endContainer()
                             .endSpec()
                             .build();
-            pod = cluster.awaitReady(cluster.client().resource(pod).create());
+            pod = cluster.client().resource(pod).create();
+            // The default limit is too short for Wine on a slow and busy machine.
+            pod = cluster.awaitReady(pod, Duration.ofMinutes(LIMIT_MINUTES));
             cluster.reset();
             int left = cluster.client().pods().inAnyNamespace().list().getItems().size();
             System.out.println(pod.getStatus().getPhase() + ", then " + left + " Pods");

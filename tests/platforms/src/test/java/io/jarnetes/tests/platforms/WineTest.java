@@ -122,13 +122,10 @@ class WineTest {
                 CLASS_PATH.stream()
                         .map(entry -> "/classes" + entry)
                         .collect(Collectors.joining(";"));
-        assertThat(
-                        laptop.ok(
-                                """
-                                echo '-cp "%s"' > arguments
-                                %s @arguments -Djarnetes.runtime=/bundle/jarnetes.jar %s
-                                """
-                                        .formatted(classPath, JAVA, LibraryUser.class.getName())))
+        // In a step of its own, so that the long path doesn't hide the error of the next one.
+        laptop.ok("echo '-cp \"%s\"' > arguments".formatted(classPath));
+        String run = "%s @arguments -Djarnetes.runtime=/bundle/jarnetes.jar %s";
+        assertThat(laptop.ok(run.formatted(JAVA, LibraryUser.class.getName())))
                 .contains("Running, then 0 Pods");
     }
 }
