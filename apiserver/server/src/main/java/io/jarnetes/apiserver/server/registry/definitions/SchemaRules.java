@@ -17,10 +17,10 @@ import tools.jackson.databind.JsonNode;
  */
 record SchemaRules(List<JsonNode> stored, SchemaCheck defaults, FieldErrors errors) {
 
-    /** Go's names of the keywords that the root may have if the status is validated alone. */
     private static final String SCHEMA_TYPE =
             "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps";
 
+    /** Go's names of the keywords that the root may have if the status is validated alone. */
     private static final String BESIDE_STATUS =
             "Description Type Format Title Maximum ExclusiveMaximum Minimum ExclusiveMinimum"
                     + " MaxLength MinLength Pattern MaxItems MinItems UniqueItems MultipleOf"
