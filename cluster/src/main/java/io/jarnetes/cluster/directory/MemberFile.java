@@ -1,5 +1,6 @@
 package io.jarnetes.cluster.directory;
 
+import io.jarnetes.cluster.manifests.Manifests;
 import io.jarnetes.cluster.text.Command;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.launcher.text.UserException;
@@ -107,7 +108,7 @@ public final class MemberFile {
                                 Boolean.parseBoolean(fields.get(1)),
                                 fields.get(2),
                                 commands(fields)))
-                .map(advice -> advice.clearing(dir.resolve(advice.name())))
+                .map(advice -> advice.clearing(Manifests.memberFolder(dir, advice.name())))
                 .toList();
     }
 

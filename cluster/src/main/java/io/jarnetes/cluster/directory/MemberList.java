@@ -23,21 +23,6 @@ public record MemberList(long clusterId, long index, List<Member> members, Set<L
         return members.isEmpty();
     }
 
-    /**
-     * Whether this is a later list of the same cluster. A removal is final, and so decides before
-     * the index does: a member that was behind may have removed the others with {@code
-     * --force-new-cluster}.
-     */
-    public boolean follows(MemberList other) {
-        return clusterId == other.clusterId
-                && (hasRemovedAnyOf(other)
-                        || (!other.hasRemovedAnyOf(this) && index > other.index));
-    }
-
-    private boolean hasRemovedAnyOf(MemberList other) {
-        return other.members.stream().anyMatch(member -> removed.contains(member.id()));
-    }
-
     public Optional<Member> withId(long id) {
         return members.stream().filter(member -> member.id() == id).findFirst();
     }

@@ -177,7 +177,7 @@ public record Manifest(Path file, String text, ObjectNode pod, String error) {
     }
 
     /** The last value of a flag, which is the one that counts; empty if the flag isn't set. */
-    private String value(String name) {
+    public String value(String name) {
         return flag(name).isEmpty() ? "" : valueOf(flag(name).getLast());
     }
 

@@ -36,6 +36,11 @@ record Applicant(Manifest manifest, Path folder) {
             return Optional.of(
                     "--initial-cluster must have exactly the peer URLs that `etcdctl member list` shows");
         }
+        String name = manifest.key();
+        if (!manifest.value("name").equals(name)
+                || !("," + manifest.value("initial-cluster")).contains("," + name + "=")) {
+            return Optional.of("--name and --initial-cluster must call this member " + name);
+        }
         return Optional.empty();
     }
 

@@ -149,21 +149,28 @@ public final class MemberStarts implements Switches.NewMembers, AutoCloseable {
     }
 
     /**
-     * Starts the added member whose peer URL this manifest has, if there is one.
+     * Starts the added member whose peer URL this manifest has, if there is one. It also starts a
+     * dropped member that belongs again, because the survivor is back on its old data.
      *
-     * @throws UserException if there is, but it can't start
+     * @throws UserException if the added member can't start
      */
     public synchronized void join(Manifest manifest) {
         String name = manifest.key();
         // A removed member of this name holds its ports until it has been retired.
-        if (following
-                && MemberSlot.isName(name)
-                && !lines.isMember(name)
-                && !runs(name)
-                && membership.admit(new Applicant(manifest, Manifests.memberFolder(dir, name)))) {
+        if (!following || !isRetired(name)) {
+            return;
+        }
+        if (lines.isMember(name)
+                || membership.admit(new Applicant(manifest, Manifests.memberFolder(dir, name)))) {
+            retire(name);
             components.add(lines.line(lines.slot(name).orElseThrow()));
             components.start(name);
         }
+    }
+
+    private boolean isRetired(String name) {
+        return components.statuses().stream()
+                .noneMatch(status -> status.name().equals(name) && status.state() != State.REMOVED);
     }
 
     @Override

@@ -99,9 +99,8 @@ final class Membership {
             adoptFolders();
         } while (lines.members().size() > before);
         InterruptedRemoval.finish(lines).ifPresent(this::markRemoved);
-        Optional<Survivor> survivor = Manifests.of(dir).map(all -> new Survivor(all, lines));
-        survivor.flatMap(Survivor::restoredAlone).ifPresent(this::keepOnly);
-        List<MemberData> all = oneCluster.checkAll(survivor.filter(Survivor::isForced).isPresent());
+        survivor().flatMap(Survivor::find).ifPresent(this::keepOnly);
+        List<MemberData> all = oneCluster.checkAll();
         // If all folders were deleted while `up` ran, keep the old list, so that no member starts
         // empty.
         if (!all.isEmpty()) {
@@ -123,6 +122,11 @@ final class Membership {
         notices.accept("finished the removal of " + gone.name() + ", which was interrupted");
     }
 
+    private Optional<Survivor> survivor() {
+        return Manifests.of(dir).map(manifests -> new Survivor(manifests, lines));
+    }
+
+    /** etcd's list can't tell: a survivor with old data removes only the members that it knows. */
     private void keepOnly(String name) {
         if (lines.members().size() > 1) {
             store(
@@ -131,7 +135,7 @@ final class Membership {
                             .toList());
             notices.accept(
                     name
-                            + " was restored as a cluster of one, so the others are no longer members; their folders stay as they are");
+                            + " starts as a cluster of one, so the others are no longer members; their folders stay as they are");
         }
     }
 
@@ -165,7 +169,8 @@ final class Membership {
 
     /** Takes a running member's list, unless another member is ahead of it. */
     synchronized void follow(MemberList newer) {
-        if (list.isEmpty() || newer.follows(list)) {
+        if (list.isEmpty()
+                || (newer.clusterId() == list.clusterId() && newer.index() > list.index())) {
             list = newer;
             match();
         }
@@ -393,8 +398,13 @@ final class Membership {
         MemberSlot slot =
                 lines.slot(name)
                         .filter(MemberSlot::isMember)
-                        .orElseThrow(
-                                () -> refusal(advice().notAdded(name).clearing(dir.resolve(name))));
+                        .orElseThrow(() ->
+                                refusal(
+                                        advice().notAdded(name)
+                                                .clearing(Manifests.memberFolder(dir, name))));
+        if (othersRun && survivor().filter(each -> each.forces(name)).isPresent()) {
+            throw new UserException(name + " can't force a new cluster while other members run");
+        }
         CommandLines.Member own = lines.member(slot);
         boolean hasData = MemberData.exists(own.folder());
         Optional<Member> member = Optional.ofNullable(ids.get(name)).flatMap(list::withId);

@@ -58,19 +58,10 @@ public final class OneCluster {
      * @return the data that could be read, except that of members which the others have removed
      * @throws UserException if they don't form one cluster
      */
-    public List<MemberData> checkAll() {
-        return checkAll(false);
-    }
-
-    /**
-     * @param forced whether a member is about to drop the others, which then need no data
-     */
-    synchronized List<MemberData> checkAll(boolean forced) {
+    public synchronized List<MemberData> checkAll() {
         List<MemberData> all = read();
         requireAgreement(all);
-        if (!forced) {
-            checkMissing(all);
-        }
+        checkMissing(all);
         all.stream().filter(MemberData::justRestored).forEach(this::checkUrls);
         all.forEach(this::checkName);
         empty.clear();

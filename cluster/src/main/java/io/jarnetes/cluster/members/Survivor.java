@@ -2,7 +2,6 @@ package io.jarnetes.cluster.members;
 
 import io.jarnetes.cluster.components.CommandLines;
 import io.jarnetes.cluster.directory.MemberData;
-import io.jarnetes.cluster.directory.MemberList;
 import io.jarnetes.cluster.manifests.Manifest;
 import io.jarnetes.cluster.manifests.Manifests;
 import java.util.List;
@@ -10,53 +9,53 @@ import java.util.Optional;
 
 /**
  * Decides whether a manifest may make one member a cluster by itself, with {@code
- * --force-new-cluster} or with a restored snapshot. Only the files decide, and not what runs at the
- * moment, so the answer doesn't depend on the order in which the members start.
+ * --force-new-cluster} or with a restored snapshot. A member that could start counts like one that
+ * runs, so the answer doesn't depend on the order in which they start.
  */
 public record Survivor(Manifests manifests, CommandLines lines) {
 
-    /** The other voters that would go on as a second cluster; none if they have no quorum. */
+    /**
+     * The other members that run, or have the manifest and the data for it. Even one is too many:
+     * it may have newer writes, or be about to force a cluster of its own.
+     */
     public List<String> rivalsOf(String name) {
-        List<String> rivals =
-                others(name).stream().filter(other -> !lines.isLearner(other)).toList();
-        return MemberList.isQuorum(rivals.size(), lines.voters().size()) ? rivals : List.of();
-    }
-
-    /** Whether a member with data is about to drop the others, so that none of them needs any. */
-    boolean isForced() {
-        return lines.members().stream()
-                .filter(member -> MemberData.exists(member.folder()))
-                .anyMatch(
-                        member -> manifest(member).filter(Manifest::forcesNewCluster).isPresent());
-    }
-
-    /** The member that was just restored as a cluster of one, if no other member can run. */
-    Optional<String> restoredAlone() {
-        return lines.members().stream()
-                .filter(member -> manifest(member).isPresent())
-                .flatMap(member -> MemberData.read(member.name(), member.folder()).stream())
-                .filter(data -> data.justRestored() && data.list().members().size() == 1)
-                .map(MemberData::name)
-                .filter(name -> others(name).isEmpty())
-                .findFirst();
-    }
-
-    /** The other members that run, or have the manifest and the data for it. */
-    private List<String> others(String name) {
         return lines.members().stream()
                 .filter(member -> !member.name().equals(name) && canRun(member))
                 .map(CommandLines.Member::name)
                 .toList();
     }
 
-    private boolean canRun(CommandLines.Member member) {
-        return MemberData.exists(member.folder())
-                && manifest(member).isPresent()
-                && (MemberData.read(member.folder()).isPresent()
-                        || MemberData.isInUse(member.folder()));
+    /** The member that will be the whole cluster when it starts, if there is one. */
+    Optional<String> find() {
+        return lines.members().stream()
+                .filter(this::startsAlone)
+                .map(CommandLines.Member::name)
+                .filter(name -> rivalsOf(name).isEmpty())
+                .findFirst();
     }
 
-    private Optional<Manifest> manifest(CommandLines.Member member) {
-        return manifests.find(member.name()).filter(Manifest::isValid);
+    boolean forces(String name) {
+        return manifest(name).filter(Manifest::forcesNewCluster).isPresent();
+    }
+
+    private boolean startsAlone(CommandLines.Member member) {
+        return manifest(member.name()).isPresent()
+                && MemberData.read(member.folder())
+                        .filter(data ->
+                                forces(member.name())
+                                        || (data.justRestored()
+                                                && data.list().members().size() == 1))
+                        .isPresent();
+    }
+
+    private boolean canRun(CommandLines.Member member) {
+        return MemberData.exists(member.folder())
+                && (MemberData.isInUse(member.folder())
+                        || (manifest(member.name()).isPresent()
+                                && MemberData.read(member.folder()).isPresent()));
+    }
+
+    private Optional<Manifest> manifest(String name) {
+        return manifests.find(name).filter(Manifest::isValid);
     }
 }

@@ -91,7 +91,7 @@ public final class ManifestRules {
                         : List.of();
         if (!rivals.isEmpty()) {
             return refused(
-                    "--force-new-cluster would make two clusters, because %s can go on without this member; remove the flag, or move their manifests away"
+                    "--force-new-cluster could make two clusters, because of %s; remove the flag, or move the other members' manifests away to give up any newer writes that they have"
                             .formatted(String.join(" and ", rivals)));
         }
         return Stream.of("wal-dir", "config-file")

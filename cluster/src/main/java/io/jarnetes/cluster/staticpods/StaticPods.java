@@ -145,7 +145,7 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
                 run.fail(Sentence.of(e));
                 throw e;
             }
-            if (next.manifest().forcesNewCluster() && lines.members().size() > 1) {
+            if (next.manifest().forcesNewCluster()) {
                 data.mayHaveGoneBack();
             }
         } else {
@@ -208,7 +208,7 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
                 () -> {
                     polls.incrementAndGet();
                     apply(changes());
-                    joins.offer(withoutMember());
+                    joins.offer(unusedMemberManifests());
                 });
         repeat("probes", PROBE_PERIOD, this::probe);
     }
@@ -291,8 +291,8 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
         }
     }
 
-    /** The manifests of etcd that belong to no member, once their files have settled. */
-    private synchronized List<Manifest> withoutMember() {
+    /** The manifests of etcd from which no member was launched, once their files have settled. */
+    private synchronized List<Manifest> unusedMemberManifests() {
         if (!followsEdits || !files.equals(reviewed)) {
             return List.of();
         }
@@ -300,7 +300,7 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
                 .filter(each ->
                         each.isValid()
                                 && MemberSlot.isName(each.key())
-                                && !lines.isMember(each.key()))
+                                && !applied.containsKey(each.key()))
                 .toList();
     }
 

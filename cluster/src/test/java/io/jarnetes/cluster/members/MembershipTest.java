@@ -125,18 +125,6 @@ class MembershipTest {
     }
 
     @Test
-    void aForcedClusterCountsEvenIfItsMemberWasBehind() {
-        MemberList old = new MemberList(7, 100, List.copyOf(members.values()), Set.of());
-        membership.follow(old);
-        remove(1);
-        remove(3);
-        membership.follow(old);
-        assertThat(lines.voters()).containsExactly("etcd-2");
-        add(0xa, freeUrl());
-        assertThat(MemberFile.unstarted(dir)).hasSize(1);
-    }
-
-    @Test
     void aMemberOnANewPortIsOfferedANameWithoutAFolder() {
         remove(1);
         add(0xa, freeUrl());
