@@ -27,6 +27,7 @@ import org.w3c.dom.NodeList;
  * interface. All tests with containers depend on this module, so Maven starts them afterwards.
  */
 @Tag("console")
+@Tag("turn-4")
 class BrowserTest {
 
     private static final String NODE =

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * are trained, which at the lowest priority would have to wait for all other tests.
  */
 @Tag("scripts")
+@Tag("turn-5")
 @EnabledOnOs(OS.LINUX)
 @EnabledOnJre(value = JRE.JAVA_25, disabledReason = "other JVMs get no caches")
 class BackgroundTrainingTest {

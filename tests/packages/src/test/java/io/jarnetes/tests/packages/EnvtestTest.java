@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the Go suite in {@code tests/tools/envtest} on the launchers of hack/install. */
 @Tag("scripts")
+@Tag("turn-5")
 class EnvtestTest {
 
     @Test

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** How {@code hack/test} chooses, runs and counts tests, in a small project below our root POM. */
 @Tag("scripts")
+@Tag("turn-4")
 class TestRunTest {
 
     private static final String POM =
@@ -115,12 +116,17 @@ class TestRunTest {
         String turns =
                 """
                 . hack/lib/test/suites; echo %s > changes
-                for seed in {1..20}; do turns_of $seed changes | paste -s -d ,; done | sort -u
+                for seed in {1..50}; do turns_of $seed changes | paste -s -d ,; done | sort -u
                 """;
         assertThat(run(turns.formatted("high/src/test/java/GoneTest.java")).output().lines())
-                .containsExactly("turn-1", "turn-2", "turn-3");
+                .containsExactly("turn-1", "turn-2", "turn-3", "turn-4", "turn-5");
         assertThat(run(turns.formatted("high/src/test/java/LongTest.java")).output().lines())
-                .containsExactly("turn-1,turn-2", "turn-2", "turn-2,turn-3");
+                .containsExactly(
+                        "turn-1,turn-2",
+                        "turn-2",
+                        "turn-2,turn-3",
+                        "turn-2,turn-4",
+                        "turn-2,turn-5");
     }
 
     @Test

@@ -23,6 +23,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Plays the same Pods on a simulated node and on real kubelets, and compares what users see. */
 @Tag("workers")
+@Tag("turn-4")
 @ExtendWith(SharedLab.class)
 class SimulatedNodeComparisonTest {
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real clients' logs, streams and proxy requests, all to one Pod of a real kubelet. */
 @Tag("workers")
+@Tag("turn-4")
 @ExtendWith(SharedLab.class)
 class StreamClientsTest {
 

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What docs/guide/workers.md promises of the lab's network and images. */
 @Tag("workers")
+@Tag("turn-5")
 @ExtendWith(SharedLab.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WorkerLabTest {

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** This project's etcdctl and upstream's must print the same about upstream's members. */
 @Tag("exchange")
+@Tag("turn-5")
 class EtcdctlExchangeTest {
     /** The files for which 3.4 prints the same as 3.5. */
     private static final Set<String> OLD_THEMES = Set.of("keys", "leases", "txn");

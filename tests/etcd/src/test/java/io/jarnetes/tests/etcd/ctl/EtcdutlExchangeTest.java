@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares this project's etcdutl with upstream's on the same files. */
 @Tag("exchange")
+@Tag("turn-2")
 @Execution(ExecutionMode.CONCURRENT)
 class EtcdutlExchangeTest {
     private static final int STEPS = 80;

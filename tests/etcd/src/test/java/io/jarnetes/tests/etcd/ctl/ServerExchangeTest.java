@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A data directory is passed from one implementation to the other and back, with all its data. */
 @Tag("exchange")
+@Tag("turn-3")
 @Execution(ExecutionMode.CONCURRENT)
 class ServerExchangeTest {
     private static final int STEPS = 60;

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * must print the same about both implementations' members.
  */
 @Tag("exchange")
+@Tag("turn-5")
 class EtcdctlV2ExchangeTest {
     private static final Path COMMANDS = Path.of("src/test/testdata/etcdctl-v2");
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * someone who can explain the difference.
  */
 @Tag("etcd")
+@Tag("turn-5")
 public class ApiTranscriptPeersTest {
     @TempDir Path dir;
 

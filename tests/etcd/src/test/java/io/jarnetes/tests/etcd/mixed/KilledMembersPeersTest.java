@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * again.
  */
 @Tag("cluster")
+@Tag("turn-1")
 final class KilledMembersPeersTest {
     private static final int ROUNDS = 4;
 

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * implementation.
  */
 @Tag("cluster")
+@Tag("turn-5")
 @Execution(ExecutionMode.CONCURRENT)
 final class MixedSnapshotPeersTest {
     private static final int WRITES = 60;

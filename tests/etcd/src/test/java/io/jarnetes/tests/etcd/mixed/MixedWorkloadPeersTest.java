@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** After any mix of client requests, members of both implementations must have the same data. */
 @Tag("cluster")
+@Tag("turn-3")
 final class MixedWorkloadPeersTest {
     private static final int STEPS = 150;
     private static final int STEPS_AFTER = 20;

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A whole cluster is changed to the other implementation and back, member by member and under load.
  */
 @Tag("cluster")
+@Tag("turn-4")
 final class RollingReplacementPeersTest {
     @TempDir private Path dir;
 

@@ -38,6 +38,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Our store on db files of real etcds, and real etcds on ours. */
 @Tag("exchange")
+@Tag("turn-5")
 class MvccExchangeTest {
     private static final Base64.Decoder BASE64 = Base64.getDecoder();
 

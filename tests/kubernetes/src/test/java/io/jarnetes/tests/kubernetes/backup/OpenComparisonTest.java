@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.FieldSource;
  * kubectl and Helm show what they showed there.
  */
 @Tag("kubernetes")
+@Tag("turn-4")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OpenComparisonTest {
     private static final Path DATA = Path.of("src/test/testdata/backup").toAbsolutePath();

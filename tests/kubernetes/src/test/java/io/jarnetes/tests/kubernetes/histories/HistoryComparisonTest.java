@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * take shows as a difference after a later request.
  */
 @Tag("kubernetes")
+@Tag("turn-5")
 class HistoryComparisonTest {
 
     /** Enough for Pods to end, for a namespace to be emptied, and for the binder's next round. */

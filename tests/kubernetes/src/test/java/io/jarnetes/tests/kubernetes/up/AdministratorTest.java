@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The exercises of a course for administrators, one after the other, on one detached cluster. */
 @Tag("kubernetes")
+@Tag("turn-3")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @SuppressWarnings("NullAway.Init") // set before all tests
 class AdministratorTest {

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A whole {@code up} that is restarted with another emulated version. */
 @Tag("kubernetes")
+@Tag("turn-5")
 class EmulatedUpTest {
 
     @TempDir Path dir;

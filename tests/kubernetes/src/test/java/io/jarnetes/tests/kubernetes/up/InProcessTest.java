@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A {@link ControlPlane} in another program's JVM, whose output it must not touch. */
 @Tag("kubernetes")
+@Tag("turn-5")
 class InProcessTest {
 
     private static final long LIMIT_SECONDS = 300;

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** How {@code up} starts, stops, survives kills and reports errors, as a process. */
 @Tag("kubernetes")
+@Tag("turn-5")
 class LifeCycleTest {
 
     @TempDir Path dir;

@@ -36,6 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
  * routes.
  */
 @Tag("kubernetes")
+@Tag("turn-5")
 @SuppressWarnings("NullAway.Init") // set before all tests
 class MemberFaultsTest {
     @TempDir static Path home;

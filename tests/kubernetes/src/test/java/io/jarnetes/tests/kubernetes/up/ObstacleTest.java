@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * exit status 1.
  */
 @Tag("kubernetes")
+@Tag("turn-4")
 class ObstacleTest {
 
     private static final int JAVA_8 = 52;

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** How each way of starting behaves when the cluster can't become ready. */
 @Tag("kubernetes")
-@Tag("turn-1")
+@Tag("turn-5")
 class UnreadyTest {
     @TempDir Path home;
 

@@ -121,6 +121,7 @@ final class SimulationTest {
     /** The checks work: every planted fault is found, and its seed reproduces the failure. */
     @ParameterizedTest
     @Tag("simulation")
+    @Tag("turn-4")
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void plantedFaultsAreFound(PlantedFault fault) {
         Seeds.Failure found = Seeds.of(fault, 0, MAX_SEEDS_TO_FIND_A_FAULT).run(WORKERS);

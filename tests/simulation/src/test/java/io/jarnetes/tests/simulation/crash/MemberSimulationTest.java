@@ -19,6 +19,7 @@ class MemberSimulationTest {
 
     @TestFactory
     @Tag("crash")
+    @Tag("turn-2")
     Stream<DynamicTest> aCrashAtEveryPoint() {
         return Seeds.of(
                 "points",

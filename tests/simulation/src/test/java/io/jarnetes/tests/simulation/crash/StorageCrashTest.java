@@ -38,6 +38,7 @@ class StorageCrashTest {
 
     @Test
     @Tag("crash")
+    @Tag("turn-5")
     void acknowledgedWritesSurviveAKill() {
         int kills = Integer.getInteger("kills", Sample.rounds("kills", 40, 320));
         Seeds.run(seed -> killWriters(kills, seed));

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code -Dmembers=GO} runs upstream's etcd instead, which checks the model.
  */
 @Tag("cluster")
+@Tag("turn-4")
 final class LinearizabilityPeersTest {
     private static final Implementation MEMBERS =
             Implementation.valueOf(System.getProperty("members", "JAVA"));
