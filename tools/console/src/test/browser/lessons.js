@@ -18,6 +18,8 @@ export function lessons(workshop) {
     await tab.press("Check this step", block);
     await tab.see(".check", /Done$/);
     await tab.click(".top a", "Registry");
+    // Without this wait, the lesson may be back before the page has noticed that it was left.
+    await tab.seeNo(".lesson");
     await tab.click(".top a", "Lessons");
     await tab.see(".check", "Passed earlier");
     assert.ok(await page.locator(".scroll:has(.lesson)").evaluate((pane) => pane.scrollTop > 0));

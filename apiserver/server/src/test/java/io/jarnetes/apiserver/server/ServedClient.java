@@ -22,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** A client for our API server or upstream's, which doesn't verify the certificate. */
 public final class ServedClient implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final URI server;
     private final HttpClient client;

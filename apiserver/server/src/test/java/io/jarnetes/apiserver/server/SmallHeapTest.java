@@ -204,7 +204,9 @@ class SmallHeapTest {
         for (int i = 0; i < 280; i++) {
             RawClients.offer(clients.send(""), head);
         }
-        clients.awaitClosed(0);
+        // At most 64 heads fit, and the oldest go first. The sockets' buffers took the heads long
+        // before the server read them, and the next client would otherwise queue behind that work.
+        clients.awaitClosed(200);
     }
 
     @Test
