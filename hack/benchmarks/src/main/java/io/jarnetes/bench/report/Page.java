@@ -24,8 +24,8 @@ public final class Page {
             """
             # Benchmark results
 
-            | what | Jarnetes | upstream |
-            |---|---|---|
+            | what | Jarnetes | upstream | upstream's version |
+            |---|---|---|---|
             | Time to start a new control plane | {startup.fresh} |
             | Memory of an idle control plane | {idle.up.rss} |
             | Pods that become ready, of 3,000 on 100 nodes | {pods.rate} |
@@ -34,10 +34,11 @@ public final class Page {
             | Puts to three etcd members from Go clients | {go.put.rate} |
             | Time to replace a failed etcd leader | {cluster.failover} |
             | Memory of one etcd member | {cluster.one.rss} |
-            | Renewals of etcd leases over a network | {network.etcd.renew.rate} |
+            | Renewals of etcd leases over a network | {network.renew.rate} |
             | Time for one call of etcdctl | {etcdctl.get} |
 
-            These figures come from full runs. \
+            These figures come from full runs. Where several versions of upstream were measured, \
+            the row has the fastest. \
             The tables below mark each figure in which Jarnetes is behind with `worse` (%d in all), \
             and each that misses our own limit with `MISSED` (%d).%s
 
@@ -139,7 +140,7 @@ public final class Page {
                 .filter(row -> row.name().equals(name))
                 .map(Row::medians)
                 .findFirst()
-                .orElse("no full run | no full run");
+                .orElse("no full run | no full run | none");
     }
 
     private static long count(List<Row> rows, String verdict) {

@@ -33,9 +33,15 @@ record Row(
                 .map(c -> new Row(c[1], c[2], c[3], c[4], c[5], c[6], c[7], c[8]));
     }
 
-    /** Two cells for the summary: both medians with their unit, and without their ranges. */
+    /** Three cells for the summary: both medians with their unit, and the baseline's name. */
     String medians() {
         String suffix = " " + (unit.equals("/s") ? "per second" : unit);
-        return ours.split(" ", 2)[0] + suffix + " | " + theirs.split(" ", 2)[0] + suffix;
+        return ours.split(" ", 2)[0]
+                + suffix
+                + " | "
+                + theirs.split(" ", 2)[0]
+                + suffix
+                + " | "
+                + beside;
     }
 }

@@ -42,8 +42,8 @@ class ReportTest {
         assertThat(summary.lines().filter(line -> line.startsWith("| ")).skip(1))
                 .hasSize(10)
                 .contains(
-                        "| Time for one call of etcdctl | 300 ms | 100 ms |",
-                        "| Memory of one etcd member | no full run | no full run |");
+                        "| Time for one call of etcdctl | 300 ms | 100 ms | peer |",
+                        "| Memory of one etcd member | no full run | no full run | none |");
     }
 
     @Test
