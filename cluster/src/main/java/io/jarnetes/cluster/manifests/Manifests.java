@@ -27,6 +27,12 @@ public record Manifests(Path dir) {
     public static final String DATA_DIR = "data-dir";
     public static final String ENCRYPTION = "encryption-provider-config";
 
+    /**
+     * A shell may reach the data directory through a link of this name beside it. In a manifest, a
+     * path through that link keeps its meaning when the link moves on to another directory.
+     */
+    public static final String LINK = ".current";
+
     /** In a lab's tools shell, both of these are the data directory. */
     static final String LAB_CONFIG = "/etc/kubernetes";
 
@@ -168,7 +174,8 @@ public record Manifests(Path dir) {
     /** The manifest's arguments, with container paths translated to local paths. */
     public List<String> args(Manifest manifest) {
         List<String> roots = new ArrayList<>(inLab() ? List.of(LAB_CONFIG, LAB_DATA) : List.of());
-        roots.addFirst(Trees.text(original(manifest).pod(), ROOT));
+        String written = Trees.text(original(manifest).pod(), ROOT);
+        roots.addAll(0, List.of(written, written.replaceFirst("[^/\\\\]+$", LINK)));
         return manifest.args().stream()
                 .map(word -> {
                     if (!Manifest.namesFile(word)) {
@@ -244,9 +251,16 @@ public record Manifests(Path dir) {
 
     /**
      * Deletes the last healthy manifest of a removed member. A new member of that name then gets a
-     * first manifest, unless the user has one for it.
+     * first manifest, unless the user has one for it. The user's manifest stays, as on a real node,
+     * and is copied to {@code static-pods/removed}, where scripts expect it.
      */
     public void forget(String member) {
+        if (Files.notExists(lastHealthy(member))) {
+            return;
+        }
+        find(member)
+                .ifPresent(manifest ->
+                        write(state("removed").resolve(manifest.fileName()), manifest.text()));
         try {
             Files.deleteIfExists(lastHealthy(member));
         } catch (IOException e) {

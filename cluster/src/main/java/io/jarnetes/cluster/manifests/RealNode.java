@@ -9,7 +9,7 @@ import java.util.Map;
 /** Finds the edits that work here, but would break the control plane under a kubelet. */
 public record RealNode(Manifests manifests) {
 
-    /** What a fault's detail names is given with each kind. */
+    /** The comment of each kind says what {@link Fault#detail} names. */
     public enum Kind {
         /** A flag whose file isn't in the container. */
         UNMOUNTED,

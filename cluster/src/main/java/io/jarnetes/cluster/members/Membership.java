@@ -126,7 +126,10 @@ final class Membership {
         return Manifests.of(dir).map(manifests -> new Survivor(manifests, lines));
     }
 
-    /** etcd's list can't tell: a survivor with old data removes only the members that it knows. */
+    /**
+     * Marks all other members as removed. etcd's list may lack some, because a survivor with old
+     * data removes only the members that it knows.
+     */
     private void keepOnly(String name) {
         if (lines.members().size() > 1) {
             store(

@@ -101,7 +101,7 @@ public final class ManifestRules {
                         refused(
                                 "--"
                                         + flag
-                                        + " isn't supported here, because other commands wouldn't find the member's data"));
+                                        + " isn't supported here, because other commands wouldn't find the member's data; remove it"));
     }
 
     private static Optional<Failure> refused(String why) {

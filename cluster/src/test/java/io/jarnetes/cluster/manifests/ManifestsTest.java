@@ -54,6 +54,21 @@ class ManifestsTest {
     }
 
     @Test
+    void aPathThroughTheLinkMeansThisDirectoryWhereverTheLinkLeads() throws IOException {
+        start();
+        edit(folder, Manifests.LINK);
+        assertThat(manifests().path(ETCD, Manifests.DATA_DIR)).contains(in(ETCD));
+    }
+
+    @Test
+    void aRemovedMembersManifestStaysAndIsCopied() {
+        Manifest manifest = start();
+        manifests().forget(ETCD);
+        assertThat(manifest.file()).hasSameTextualContentAs(in("static-pods/removed/etcd.yaml"));
+        assertThat(manifests().lastHealthy(ETCD)).doesNotExist();
+    }
+
+    @Test
     void editsCommentsAndLineEndsSurviveOtherFlags() throws IOException {
         start("--gone=1", "--port=1", "--urls=a:1,b:1", "--v=0");
         edit("--v=0", "--v=4 # mine\n    - --own=1");
