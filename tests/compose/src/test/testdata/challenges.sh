@@ -33,7 +33,12 @@ address=$(tools "$connect; console" | grep -o 'http://.*')
 curl -fsS --noproxy '*' -H "Authorization: Bearer ${address#*token=}" "${address%/*}/api/challenge" | grep 'First day'
 [[ $(docker compose logs) != *"${address#*token=}"* ]]
 
-tools 'jarnetes challenge start first-day' | grep 'Stopped mine'
+tools "$connect"'
+  [[ $(jarnetes challenge start first-day) == *"Stopped mine"*"This shell is connected"* ]]
+  [ /etc/kubernetes/manifests -ef /lab/jarnetes-challenges/first-day/manifests ]
+  kubectl get configmap settings -o yaml | grep greting
+  etcdctl get /registry/deployments/default/web --keys-only | grep web
+  console' | grep -F "first-day is at $address"
 docker compose rm --stop --force --volumes guide
 fails 2 'docker compose up' 'jarnetes challenge check'
 docker compose up -d guide

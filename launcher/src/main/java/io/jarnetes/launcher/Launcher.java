@@ -5,6 +5,7 @@ import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.log.JavaLogs;
 import io.jarnetes.base.output.Sentence;
+import io.jarnetes.challenges.files.CurrentChallenge;
 import io.jarnetes.cluster.text.CommandName;
 import io.jarnetes.cluster.text.TextEncoding;
 import io.jarnetes.inspect.InspectException;
@@ -104,7 +105,7 @@ public final class Launcher {
             System.out.print(command.in(Help.text()));
             return 0;
         }
-        Map<String, String> named = new HashMap<>(env);
+        Map<String, String> named = new HashMap<>(CurrentChallenge.withEndpoints(env));
         named.put(CommandName.VARIABLE, command.text());
         String speaker = command.text();
         try {

@@ -354,9 +354,15 @@ public final class DataDirectory implements AutoCloseable {
 
     /** The words by which a command in the current folder names this data directory. */
     public static List<String> naming(Path dataDir) {
-        return dataDir.equals(Path.of(usual()).toAbsolutePath())
-                ? List.of()
-                : List.of("--data-dir", dataDir.toString());
+        return isUsual(dataDir) ? List.of() : List.of("--data-dir", dataDir.toString());
+    }
+
+    private static boolean isUsual(Path dataDir) {
+        try {
+            return Files.isSameFile(dataDir, Path.of(usual()).toAbsolutePath());
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     /** The folders that members' manifests name instead of the usual ones. */

@@ -4,12 +4,20 @@ import io.jarnetes.cluster.components.EtcdAccess;
 import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.etcd.ctl.etcdctl.session.UpVariables;
 import io.jarnetes.os.UserShell;
+import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.text.Shell;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** The export lines that kubectl and etcdctl need. */
 public final class EnvFile {
+
+    public static final String ENDPOINTS = "ETCDCTL_ENDPOINTS";
 
     /**
      * Sets JARNETES_DATA to the folder of the file that is being sourced. Bash and zsh know its
@@ -23,6 +31,15 @@ public final class EnvFile {
             JARNETES_DATA=$(CDPATH='' cd -- "$JARNETES_DATA" > /dev/null && pwd)
             """;
 
+    /** One export; a quoted path may have line breaks. */
+    private static final Pattern EXPORT =
+            Pattern.compile("(?m)^export (\\w+)=((?:'[^']*+'|\\\\'|[^'\n]++)*+)");
+
+    private static final Pattern QUOTING = Pattern.compile("'([^']*+)'|\\\\(')");
+
+    /** How paths begin in a lab's file. */
+    private static final String IN_LAB = "\"$JARNETES_DATA/";
+
     private EnvFile() {}
 
     public static String text(RunningCluster cluster) {
@@ -32,7 +49,7 @@ public final class EnvFile {
         }
         Path dir = cluster.dataDir();
         return FIND_FOLDER.formatted(Shell.quoted(dir.toString()))
-                + exports(cluster, file -> "\"$JARNETES_DATA/" + dir.relativize(file) + "\"");
+                + exports(cluster, file -> IN_LAB + dir.relativize(file) + "\"");
     }
 
     /**
@@ -42,18 +59,51 @@ public final class EnvFile {
         StringBuilder text = new StringBuilder();
         line(text, "KUBECONFIG", word.apply(cluster.pki().kubeconfig("admin")));
         line(text, "ETCDCTL_API", Shell.quoted("3"));
-        line(text, "ETCDCTL_ENDPOINTS", Shell.quoted(String.join(",", cluster.etcdEndpoints())));
+        line(text, ENDPOINTS, Shell.quoted(String.join(",", cluster.etcdEndpoints())));
         if (!cluster.insecureEtcd()) {
-            String client = EtcdAccess.CLIENT;
-            line(text, "ETCDCTL_CACERT", word.apply(cluster.pki().certificate("etcd/ca")));
-            line(text, "ETCDCTL_CERT", word.apply(cluster.pki().certificate(client)));
-            line(text, "ETCDCTL_KEY", word.apply(cluster.pki().key(client)));
+            etcdFiles(cluster.pki()).forEach((name, file) -> line(text, name, word.apply(file)));
         }
         line(text, UpVariables.DEFAULTS, Shell.quoted("true"));
         if (cluster.policy().isManaged()) {
             line(text, DataDirectory.VARIABLE, word.apply(cluster.dataDir()));
         }
         return text.toString();
+    }
+
+    /** The variables that only the path of a data directory decides, if its etcd has TLS. */
+    public static Map<String, String> withoutEndpoints(Path dir) {
+        PkiDirectory pki =
+                new PkiDirectory(dir.resolve("pki"), Clock.systemUTC(), new SecureRandom());
+        Map<String, String> variables = new LinkedHashMap<>();
+        variables.put("KUBECONFIG", pki.kubeconfig("admin").toString());
+        variables.put("ETCDCTL_API", "3");
+        etcdFiles(pki).forEach((name, file) -> variables.put(name, file.toString()));
+        variables.put(UpVariables.DEFAULTS, "true");
+        variables.put(DataDirectory.VARIABLE, dir.toString());
+        return variables;
+    }
+
+    private static Map<String, Path> etcdFiles(PkiDirectory pki) {
+        Map<String, Path> files = new LinkedHashMap<>();
+        files.put("ETCDCTL_CACERT", pki.certificate("etcd/ca"));
+        files.put("ETCDCTL_CERT", pki.certificate(EtcdAccess.CLIENT));
+        files.put("ETCDCTL_KEY", pki.key(EtcdAccess.CLIENT));
+        return files;
+    }
+
+    /** The variables that such a text sets. */
+    public static Map<String, String> variables(String text, Path dir) {
+        Map<String, String> variables = new LinkedHashMap<>();
+        EXPORT.matcher(text)
+                .results()
+                .forEach(line -> variables.put(line.group(1), value(line.group(2), dir)));
+        return variables;
+    }
+
+    private static String value(String word, Path dir) {
+        return word.startsWith(IN_LAB)
+                ? dir.resolve(word.substring(IN_LAB.length(), word.length() - 1)).toString()
+                : QUOTING.matcher(word).replaceAll("$1$2");
     }
 
     private static void line(StringBuilder text, String name, String word) {

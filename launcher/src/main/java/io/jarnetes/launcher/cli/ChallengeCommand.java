@@ -12,6 +12,7 @@ import io.jarnetes.challenges.session.Student;
 import io.jarnetes.challenges.session.Trial;
 import io.jarnetes.cluster.text.CommandName;
 import io.jarnetes.console.lessons.Language;
+import io.jarnetes.launcher.install.ShellPrograms;
 import io.jarnetes.launcher.text.UserException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,7 +31,8 @@ public final class ChallengeCommand extends OwnCommand {
             on the running challenge that the shell is connected to, or else on the last one started.
 
               list       shows the challenges and your progress
-              start      builds the cluster, or continues where you left off, and shows the task
+              start      builds the cluster, or continues where you left off, and shows the task;
+                         in a shell that follows the challenges, it first stops the previous one
               check      shows the goals; exits with 0 if all are met, 1 if not, 2 if it can't check
               hint       shows the next of three hints
               solution   shows the repair, and explains the cause
@@ -104,7 +106,7 @@ public final class ChallengeCommand extends OwnCommand {
         Path given = dataDir.changed() ? OwnFlags.directory(dataDir) : null;
         Attempts attempts = new Attempts(given, invocation.env(), Path.of("").toAbsolutePath());
         Screen screen = new Screen(invocation, language(invocation));
-        Student student = new Student(attempts, screen, invocation);
+        Student student = new Student(attempts, screen, invocation, ShellPrograms::write);
         switch (verb) {
             case "list" -> {
                 attempts.emptyDirWarning()

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The flags of {@code up} for its console. */
 public final class ConsoleFlags {
-    private static final int USUAL_PORT = 7380;
+    static final int USUAL_PORT = 7380;
 
     private final Flag<String> mode;
     private final Flag<Integer> port;

@@ -3,9 +3,11 @@ package io.jarnetes.launcher.cli;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.challenges.files.ChallengePolicy;
+import io.jarnetes.challenges.files.CurrentChallenge;
 import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.DirectoryLock;
 import io.jarnetes.cluster.text.ShellSyntax;
+import io.jarnetes.cluster.up.EnvFile;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Platform;
 import io.jarnetes.os.UserShell;
@@ -13,12 +15,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
-import java.util.regex.Pattern;
 
 /**
  * {@code jarnetes env}: prints the export lines of the control plane that runs on a data directory.
@@ -37,18 +36,10 @@ public final class EnvCommand extends OwnCommand {
               cmd:         jarnetes env > env.cmd && env.cmd
             """;
 
-    /** A line of {@code jarnetes.env}; a quoted path may have line breaks. */
-    private static final Pattern EXPORT =
-            Pattern.compile("(?m)^export (\\w+)=((?:'[^']*+'|\\\\'|[^'\n]++)*+)");
-
-    private static final Pattern QUOTING = Pattern.compile("'([^']*+)'|\\\\(')");
-
-    /** How paths begin in a lab's file. */
-    private static final String IN_LAB = "\"$JARNETES_DATA/";
-
     private static final long LOOK_NANOS = 20_000_000;
 
-    private final Flag<String> dataDir = flags.dataDir("The directory given to `up`.");
+    private final Flag<String> dataDir =
+            flags.dataDir("The directory given to `up`, or jarnetes-challenges.");
     private final Flag<Double> wait =
             flags.seconds("wait", 0, "Seconds to wait for a control plane that starts.");
     private final Flag<String> shell =
@@ -71,6 +62,11 @@ public final class EnvCommand extends OwnCommand {
         flagsOnly(words);
         Path dir = OwnFlags.directory(dataDir);
         UserShell wanted = shell();
+        CurrentChallenge current = new CurrentChallenge(dir);
+        if (current.dir().isPresent()) {
+            invocation.out().print(current.script(wanted));
+            return 0;
+        }
         long end = System.nanoTime() + (long) (wait.get() * 1e9);
         Optional<String> text = variables(dir);
         while (text.isEmpty() && System.nanoTime() < end && !invocation.stop().isDone()) {
@@ -102,18 +98,8 @@ public final class EnvCommand extends OwnCommand {
         if (shell == UserShell.SH) {
             return text;
         }
-        Map<String, String> variables = new LinkedHashMap<>();
-        EXPORT.matcher(text)
-                .results()
-                .forEach(line -> variables.put(line.group(1), value(line.group(2), dir)));
-        return new ShellSyntax(shell).exports(variables)
+        return new ShellSyntax(shell).exports(EnvFile.variables(text, dir))
                 + ChallengePolicy.orUsual(dir).shellLines(shell);
-    }
-
-    private static String value(String word, Path dir) {
-        return word.startsWith(IN_LAB)
-                ? dir.resolve(word.substring(IN_LAB.length(), word.length() - 1)).toString()
-                : QUOTING.matcher(word).replaceAll("$1$2");
     }
 
     private String notReady(Path dir) {

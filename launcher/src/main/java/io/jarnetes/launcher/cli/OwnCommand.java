@@ -3,6 +3,7 @@ package io.jarnetes.launcher.cli;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.flags.Flag;
+import io.jarnetes.challenges.files.CurrentChallenge;
 import io.jarnetes.cluster.text.CommandName;
 import io.jarnetes.launcher.text.UserException;
 import java.util.List;
@@ -36,7 +37,9 @@ public abstract class OwnCommand implements Program {
             invocation.out().print(CommandName.of(invocation.env()).in(help(invocation.args())));
             return 0;
         }
-        List<String> words = flags.parse(name, invocation.args());
+        List<String> words =
+                flags.parse(
+                        name, invocation.args().stream().map(CurrentChallenge::resolved).toList());
         flags.announceUse();
         return run(invocation, words);
     }

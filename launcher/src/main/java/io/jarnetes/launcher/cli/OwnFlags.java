@@ -4,6 +4,7 @@ import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.FlagUsage;
 import io.jarnetes.base.flags.Flags;
 import io.jarnetes.base.output.Suggestion;
+import io.jarnetes.challenges.files.CurrentChallenge;
 import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.RepairFile;
 import io.jarnetes.cluster.text.TextEncoding;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OwnFlags {
 
-    private static final int LAST_PORT = 65_535;
+    static final int LAST_PORT = 65_535;
     private static final List<String> HELP = List.of("-h", "-help", "--help");
 
     private final Flags flags = new Flags(FlagSyntax.RELAXED_PFLAG);
@@ -107,7 +108,7 @@ public final class OwnFlags {
 
     /** {@code --data-dir}, the directory of a control plane. */
     public Flag<String> dataDir(String usage) {
-        dataDir = flags.string("data-dir", DataDirectory.usual(), usage);
+        dataDir = flags.string("data-dir", CurrentChallenge.resolved(DataDirectory.usual()), usage);
         return dataDir;
     }
 

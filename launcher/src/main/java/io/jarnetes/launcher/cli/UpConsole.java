@@ -45,6 +45,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -134,9 +135,19 @@ public final class UpConsole implements Extension {
             if (choice.mode() == Mode.OFF) {
                 return;
             }
-            Console started = listen(dir, faults, log);
+            Optional<Path> shared =
+                    Optional.ofNullable(challenge).flatMap(RunningChallenge::sharedConsoleAddress);
+            Console started =
+                    listen(
+                            dir,
+                            shared.flatMap(LastAddress::read).filter(this::mayTake),
+                            faults,
+                            log);
             opened.push(started);
             PrivateFile.write(file, address(started) + "\n");
+            if (shared.isPresent()) {
+                PrivateFile.write(shared.get(), address(started) + "\n");
+            }
         } catch (IOException e) {
             if (choice.insists()) {
                 throw new UserException(
@@ -160,15 +171,32 @@ public final class UpConsole implements Extension {
         return new KlogLog(out, false, 0, "console.go:1");
     }
 
-    private Console listen(Path dir, Probe probe, Log log) throws IOException {
-        String token = TokenFile.readOrCreate(dir.resolve(TOKEN_FILE));
+    /** {@code --ephemeral-ports} leaves the usual port to other clusters. */
+    private boolean mayTake(LastAddress last) {
+        return choice.port() != 0 || last.port() != ConsoleFlags.USUAL_PORT;
+    }
+
+    private Console listen(Path dir, Optional<LastAddress> last, Probe probe, Log log)
+            throws IOException {
+        Path tokenFile = dir.resolve(TOKEN_FILE);
+        if (last.isPresent()) {
+            // The address has the port that Docker has published, not ours.
+            int port = choice.insists() || published != null ? choice.port() : last.get().port();
+            try {
+                PrivateFile.write(tokenFile, last.get().token() + "\n");
+                return start(dir, config(port, last.get().token(), log), probe);
+            } catch (IOException e) {
+                // Whoever has the port now has got the open tabs' login.
+                Files.deleteIfExists(tokenFile);
+            }
+        }
+        String token = TokenFile.readOrCreate(tokenFile);
         try {
             return start(dir, config(choice.port(), token, log), probe);
         } catch (IOException e) {
             if (choice.insists()) {
                 throw e;
             }
-
             return start(dir, config(0, token, log), probe);
         }
     }

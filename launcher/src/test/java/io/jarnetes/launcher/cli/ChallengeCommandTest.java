@@ -9,6 +9,7 @@ import io.jarnetes.challenges.Example;
 import io.jarnetes.challenges.Summary;
 import io.jarnetes.challenges.files.ChallengeFiles;
 import io.jarnetes.challenges.files.ChallengePolicy;
+import io.jarnetes.challenges.files.CurrentChallenge;
 import io.jarnetes.challenges.format.Folder;
 import io.jarnetes.challenges.running.ChallengeOptions;
 import io.jarnetes.cluster.directory.DataDirectory;
@@ -21,6 +22,7 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -132,6 +134,57 @@ class ChallengeCommandTest {
         env.remove("JARNETES_CHALLENGES_DIR");
         assertThat(run("list", "-o", "json", "--data-dir=" + dir).output())
                 .containsSubsequence("\"new\"", "\"mine\"", "\"solved\"", "\"hintsUsed\" : 1");
+    }
+
+    @Test
+    void theListHasTheTimesOfTheFirstStartAndSuccess() throws Exception {
+        Path dir = started("mine");
+        Path steps =
+                ChallengeFiles.progress(dir)
+                        .resolve(
+                                Files.readString(
+                                        ChallengeFiles.progress(dir).resolve("current.txt")));
+        // An earlier release recorded only the last start, and left the file of a success empty.
+        Path about = steps.resolve("about.properties");
+        Files.writeString(
+                about,
+                Files.readString(about).replaceAll("(?m)^(first-)?started=.*", "")
+                        + "started=1500\n");
+        Files.setLastModifiedTime(
+                Files.createFile(steps.resolve("solved")), FileTime.fromMillis(61_000));
+        started("mine");
+        Attempt.current(dir).orElseThrow().recordSolved();
+
+        assertThat(run("list", "-o", "json").output())
+                .containsOnlyOnce("startedAt")
+                .contains(
+                        "\"startedAt\" : \"1970-01-01T00:00:01Z\"",
+                        "\"solvedAt\" : \"1970-01-01T00:01:01Z\"");
+    }
+
+    @Test
+    @EnabledOnOs({OS.LINUX, OS.MAC})
+    void theLinkToTheCurrentChallengeIsNoChallengeOfItsOwn() throws Exception {
+        Path dir = started("mine");
+        CurrentChallenge current = new CurrentChallenge(dir.resolveSibling(""));
+        current.moveTo(started("earlier"), (_, _) -> {});
+        current.moveTo(dir, (_, _) -> {});
+        connect(current.link());
+
+        assertThat(run("hint", "mine").output()).doesNotContain("ANOTHER");
+        assertThat(run("hint", "earlier").output()).contains("ANOTHER", "earlier/jarnetes.env");
+        assertThat(run("list", "-o", "json").output()).doesNotContain(".current");
+        assertThat(run("stop", "--data-dir=" + current.link()).output()).contains("start mine`");
+        assertThat(CurrentChallenge.resolved(current.link() + "-old")).endsWith(".current-old");
+        assertThat(
+                        Commands.run(
+                                        new EnvCommand(),
+                                        "--shell=fish",
+                                        "--data-dir=" + current.root())
+                                .output())
+                .contains(
+                        "set -gx JARNETES_DATA_DIR " + current.link(),
+                        "set -e -g ETCDCTL_ENDPOINTS");
     }
 
     @Test

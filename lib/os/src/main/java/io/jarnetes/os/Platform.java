@@ -54,6 +54,9 @@ public sealed interface Platform permits Unix, Windows {
     /** Renames a file or directory, and replaces a file with the new name in one step. */
     void rename(Path from, Path to) throws IOException;
 
+    /** Creates or replaces a link to a directory beside it. That needs no special permissions. */
+    void linkToSibling(Path link, Path directory) throws IOException;
+
     /** Makes creations, renames and deletions in a directory durable. */
     void syncDirectory(Path directory) throws IOException;
 

@@ -50,6 +50,19 @@ abstract sealed class Unix implements Platform permits Linux, MacOs {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
     }
 
+    /** The link is relative, so it also works in a container, and after its folder has moved. */
+    @Override
+    public void linkToSibling(Path link, Path directory) throws IOException {
+        Path part = link.resolveSibling(link.getFileName() + "." + ProcessHandle.current().pid());
+        try {
+            rename(
+                    Files.createSymbolicLink(part, link.resolveSibling("").relativize(directory)),
+                    link);
+        } finally {
+            Files.deleteIfExists(part);
+        }
+    }
+
     @Override
     public void syncDirectory(Path directory) throws IOException {
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {

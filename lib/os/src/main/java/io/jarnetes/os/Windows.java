@@ -104,6 +104,32 @@ final class Windows implements Platform {
     }
 
     /**
+     * A symbolic link would need an administrator, so this is a junction, which Java can't make.
+     */
+    @Override
+    public void linkToSibling(Path link, Path directory) throws IOException {
+        Files.deleteIfExists(link);
+        ProcessBuilder mklink =
+                new ProcessBuilder(
+                                "cmd",
+                                "/d",
+                                "/v:off",
+                                "/c",
+                                "mklink",
+                                "/J",
+                                "\"%LINK%\"",
+                                "\"%TARGET%\"")
+                        .redirectErrorStream(true)
+                        .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        // cmd expands a variable only once, so a percent sign in a path stays text.
+        mklink.environment().put("LINK", link.toString());
+        mklink.environment().put("TARGET", directory.toString());
+        if (mklink.start().onExit().join().exitValue() != 0) {
+            throw new FileSystemException(link.toString(), null, "mklink has failed");
+        }
+    }
+
+    /**
      * Java can't open a directory here. NTFS logs changes of names in the order of their making.
      */
     @Override

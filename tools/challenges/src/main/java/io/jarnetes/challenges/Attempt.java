@@ -1,12 +1,20 @@
 package io.jarnetes.challenges;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import io.jarnetes.challenges.files.ChallengeFiles;
+import io.jarnetes.challenges.files.CurrentChallenge;
 import io.jarnetes.challenges.format.Page;
 import io.jarnetes.challenges.format.Text;
+import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.DirectoryLock;
 import io.jarnetes.cluster.directory.PrivateFile;
+import io.jarnetes.cluster.text.CommandName;
+import io.jarnetes.cluster.text.ShellSyntax;
+import io.jarnetes.cluster.up.ReadyText;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -14,6 +22,8 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,17 +35,19 @@ import java.util.stream.Stream;
 
 /**
  * A student's progress with one challenge in one data directory. It outlasts resets, and the
- * challenge's replacement by another. Each step is an empty file that is never taken back, so
- * commands and the console can record steps at the same time without a lock.
+ * challenge's replacement by another. Each step is a file with its time, and is never taken back,
+ * so commands and the console can record steps at the same time without a lock.
  */
 public final class Attempt {
 
     private static final String CURRENT = "current.txt";
     private static final String ABOUT = "about.properties";
+    private static final String FIRST_STARTED = "first-started";
     private static final String SOLVED = "solved";
     private static final String SOLUTION = "solution-seen";
     private static final String HINT = "hint-";
     private static final String LATER_HINT = "later-hint-";
+    private static final int MAX_STEP_BYTES = 32;
 
     private final Path dir;
     private final Path steps;
@@ -54,6 +66,9 @@ public final class Attempt {
     public static void begin(Path dir, Summary summary, String source) throws IOException {
         String key = key(dir, summary, source);
         Attempt attempt = new Attempt(dir, key);
+        if (!attempt.load()) {
+            attempt.about.clear();
+        }
         attempt.about.putAll(
                 Map.of(
                         "name", summary.name(),
@@ -102,7 +117,7 @@ public final class Attempt {
     private boolean load() {
         try {
             about.load(new StringReader(Files.readString(steps.resolve(ABOUT))));
-            return get("level").matches("[0-9]") && get("started").matches("[0-9]{1,18}");
+            return get("level").matches("[0-9]") && time(get("started")).isPresent();
         } catch (IOException | IllegalArgumentException e) {
             return false;
         }
@@ -135,9 +150,60 @@ public final class Attempt {
         return source().isEmpty() ? name() : source();
     }
 
+    /**
+     * The command that connects a shell, for the next challenges too if this is the current one.
+     */
+    public String connectLine(CommandName name) {
+        Path folder =
+                CurrentChallenge.at(dir)
+                        .map(CurrentChallenge::root)
+                        .filter(root -> Files.exists(DataDirectory.envFile(root)))
+                        .orElse(dir);
+        return ReadyText.setVariables(folder, ShellSyntax.current(), name);
+    }
+
+    /** The next built-in challenge that hasn't been solved here; none after a teacher's. */
+    public Optional<String> next() {
+        List<String> names = new ArrayList<>(Catalog.names());
+        Collections.rotate(names, -names.indexOf(name()) - 1);
+        return names.stream()
+                .filter(name -> source().isEmpty())
+                .filter(name ->
+                        Stream.concat(all(dir).stream(), all(dir.resolveSibling(name)).stream())
+                                .filter(each -> each.nameOrFolder().equals(name))
+                                .noneMatch(Attempt::isSolved))
+                .findFirst();
+    }
+
     /** The time of the last {@code start} or {@code reset}. */
     public Instant started() {
-        return Instant.ofEpochMilli(Long.parseLong(get("started")));
+        return time(get("started")).orElseThrow();
+    }
+
+    /**
+     * The time of the first start; that of the last one if an older version has made the record.
+     */
+    public Instant firstStarted() {
+        return time(get(FIRST_STARTED)).orElse(started());
+    }
+
+    /** When all goals were first met. */
+    public Optional<Instant> solvedAt() {
+        Path file = steps.resolve(SOLVED);
+        try (InputStream in = Files.newInputStream(file)) {
+            // Older versions left the file empty.
+            Instant written = Files.getLastModifiedTime(file).toInstant();
+            return time(new String(in.readNBytes(MAX_STEP_BYTES), US_ASCII))
+                    .or(() -> Optional.of(written));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<Instant> time(String millis) {
+        return millis.matches("[0-9]{1,18}")
+                ? Optional.of(Instant.ofEpochMilli(Long.parseLong(millis)))
+                : Optional.empty();
     }
 
     /** Whether it was started with {@code --ephemeral-ports}. */
@@ -164,7 +230,9 @@ public final class Attempt {
     }
 
     public void recordStart(boolean ephemeral) throws IOException {
-        about.setProperty("started", String.valueOf(System.currentTimeMillis()));
+        String now = String.valueOf(System.currentTimeMillis());
+        about.putIfAbsent(FIRST_STARTED, about.getProperty("started", now));
+        about.setProperty("started", now);
         about.setProperty("ephemeral", String.valueOf(ephemeral));
         about.setProperty("path", dir.toRealPath().toString());
         about.setProperty("identity", identity());
@@ -218,7 +286,7 @@ public final class Attempt {
     private void add(String step) {
         try {
             if (!has(step)) {
-                Files.write(steps.resolve(step), new byte[0]);
+                Files.writeString(steps.resolve(step), String.valueOf(System.currentTimeMillis()));
             }
         } catch (IOException e) {
             throw UserException.because("the progress can't be recorded", e);

@@ -73,20 +73,25 @@ public record ChallengePolicy(Path dir) implements Policy {
                 : USUAL.container();
     }
 
+    @Override
+    public String shellLines(UserShell shell) {
+        return shellLines(
+                shell, DataDirectory.VARIABLE, dir.relativize(ChallengeFiles.programs(dir)));
+    }
+
     /**
      * Puts the launchers on the PATH, and drops what would make etcdctl ask another cluster or log
      * in.
+     *
+     * @param programs the launchers' folder, relative to the one in the variable
      */
-    @Override
-    public String shellLines(UserShell shell) {
+    static String shellLines(UserShell shell, String variable, Path programs) {
         ShellSyntax syntax = new ShellSyntax(shell);
         // The tools shell has launchers of its own, which must stay first.
         String last =
                 ChallengeContainer.of(System.getenv()).isPresent()
                         ? ChallengeContainer.CONNECT_LINE
-                        : syntax.prependToPath(
-                                DataDirectory.VARIABLE,
-                                dir.relativize(ChallengeFiles.programs(dir)));
+                        : syntax.prependToPath(variable, programs);
         return Stream.of("USER", "PASSWORD", "DISCOVERY_SRV")
                         .map(name -> syntax.unset("ETCDCTL_" + name))
                         .collect(Collectors.joining())

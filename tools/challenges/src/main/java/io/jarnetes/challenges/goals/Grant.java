@@ -52,7 +52,10 @@ record Grant(
         return grants;
     }
 
-    /** Aggregates roles itself, because a new cluster's controller may not have done so yet. */
+    /**
+     * A role's rules, with those that it aggregates. In a new cluster, the controller may not have
+     * copied them yet.
+     */
     private static List<JsonNode> rules(
             KubeObject role, Collection<KubeObject> roles, Set<String> seen) {
         if (!seen.add(role.key())) {

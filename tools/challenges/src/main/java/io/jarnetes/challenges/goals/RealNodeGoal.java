@@ -11,9 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The further goal of the built-in challenges: that a repair would work under a kubelet too. It is
- * shown only when it is the last one left, because a flag outside the volumes may be the very fault
- * that the student has to find.
+ * An extra goal of the built-in challenges: the repair must work under a kubelet too. It is shown
+ * only when all others are met, because its reason could name the fault that the student must find.
  */
 public final class RealNodeGoal {
 

@@ -6,7 +6,6 @@ import io.jarnetes.challenges.goals.Outcome;
 import io.jarnetes.cluster.directory.Prompt;
 import io.jarnetes.cluster.text.CommandName;
 import io.jarnetes.cluster.text.ShellSyntax;
-import io.jarnetes.cluster.up.ReadyText;
 import io.jarnetes.console.SharedResult;
 import io.jarnetes.console.http.Call;
 import io.jarnetes.console.http.ConsoleException;
@@ -15,6 +14,7 @@ import io.jarnetes.console.http.Routes;
 import io.jarnetes.console.lessons.Language;
 import io.jarnetes.console.lessons.PageTree;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
@@ -22,7 +22,8 @@ import java.util.function.Supplier;
 
 /**
  * The view Challenge. The goals have their own route, so that the task and the hints never wait for
- * a broken cluster. It offers neither the solution nor a hint that the student hasn't asked for.
+ * a broken cluster. It sends no hint that the student hasn't asked for, and the solution only while
+ * all goals are met.
  */
 public final class ChallengeView implements Feature {
 
@@ -63,7 +64,7 @@ public final class ChallengeView implements Feature {
                                 .map(hint -> PageTree.ofForeign(hint.in(language)))
                                 .toList(),
                 "hintCount", challenge.hints().size(),
-                "connect", ReadyText.setVariables(attempt.dir(), ShellSyntax.current(), name()),
+                "connect", attempt.connectLine(name()),
                 "solution", command("solution", attempt.dir()));
     }
 
@@ -76,7 +77,16 @@ public final class ChallengeView implements Feature {
     }
 
     private Map<String, Object> goals(Language language) {
-        return Map.of("goals", ask(goals::get).stream().map(goal -> goal.in(language)).toList());
+        List<Outcome> all = ask(goals::get);
+        Map<String, Object> answer = new HashMap<>();
+        answer.put("goals", all.stream().map(goal -> goal.in(language)).toList());
+        if (!all.isEmpty() && all.stream().allMatch(Outcome::met)) {
+            answer.put("explanation", PageTree.ofForeign(challenge.solution().in(language)));
+            // A connected shell has the launcher on its PATH.
+            attempt.next()
+                    .ifPresent(next -> answer.put("next", "jarnetes challenge start " + next));
+        }
+        return answer;
     }
 
     /**

@@ -3,6 +3,8 @@ package io.jarnetes.challenges.running;
 import io.jarnetes.challenges.Attempt;
 import io.jarnetes.challenges.Challenge;
 import io.jarnetes.challenges.files.ChallengeFiles;
+import io.jarnetes.challenges.files.CurrentChallenge;
+import io.jarnetes.challenges.files.Launchers;
 import io.jarnetes.challenges.format.Folder;
 import io.jarnetes.challenges.goals.Launch;
 import io.jarnetes.challenges.goals.Outcome;
@@ -28,6 +30,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -44,11 +47,6 @@ public final class RunningChallenge implements Extension {
     private final Attempt attempt;
     private final Launchers launchers;
     private volatile Runnable restWait = () -> {};
-
-    /** Writes the scripts by which a student's shell starts our programs. */
-    public interface Launchers {
-        void write(Path folder, List<String> programs) throws IOException;
-    }
 
     public RunningChallenge(Path dir, Launchers launchers) {
         this.launchers = launchers;
@@ -155,6 +153,14 @@ public final class RunningChallenge implements Extension {
     /** The view for the console. */
     public Feature view() {
         return new ChallengeView(challenge, attempt, this::goals, System::nanoTime);
+    }
+
+    /**
+     * The file with the console's address that this challenge takes over; empty if it has its own.
+     */
+    public Optional<Path> sharedConsoleAddress() {
+        return CurrentChallenge.at(dir)
+                .map(current -> DataDirectory.consoleAddress(current.root()));
     }
 
     /** The command that continues after a stop, and prints the console's address. */

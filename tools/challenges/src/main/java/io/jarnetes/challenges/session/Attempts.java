@@ -3,6 +3,7 @@ package io.jarnetes.challenges.session;
 import io.jarnetes.challenges.Attempt;
 import io.jarnetes.challenges.Catalog;
 import io.jarnetes.challenges.files.ChallengeFiles;
+import io.jarnetes.challenges.files.CurrentChallenge;
 import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.text.ShellSyntax;
 import io.jarnetes.launcher.text.UserException;
@@ -19,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 public final class Attempts {
 
     private static final String ROOT = "jarnetes-challenges";
-    private static final String ROOT_VARIABLE = "JARNETES_CHALLENGES_DIR";
 
     private final @Nullable Path given;
     private final @Nullable Path connected;
     private final Path root;
     private final Path here;
     private final List<Path> searched;
+    private final boolean follows;
 
     /**
      * @param given the value of {@code --data-dir}, which rules out all other directories
@@ -38,9 +39,12 @@ public final class Attempts {
         Path workplace = Original.isFolder(here.toString()) ? here.resolve("..").normalize() : here;
         String named = env.getOrDefault(DataDirectory.VARIABLE, "");
         // Without the variable, this is the current folder, which may be a challenge's too.
-        Path dir = named.isEmpty() ? workplace : here.resolve(named).normalize();
+        Path dir =
+                named.isEmpty()
+                        ? workplace
+                        : here.resolve(CurrentChallenge.resolved(named)).normalize();
         Path held = ChallengeFiles.isChallenge(dir) ? dir : null;
-        String chosen = env.getOrDefault(ROOT_VARIABLE, "");
+        String chosen = env.getOrDefault(CurrentChallenge.VARIABLE, "");
         if (chosen.isEmpty()) {
             this.root =
                     rootAbove(held).or(() -> rootAbove(workplace)).orElse(workplace.resolve(ROOT));
@@ -52,6 +56,21 @@ public final class Attempts {
             // A loop over students' folders mustn't report or reset the teacher's own work.
             this.connected = rootAbove(held).isEmpty() || dir.startsWith(root) ? held : null;
         }
+        this.follows = here.resolve(named).normalize().equals(shared().link());
+    }
+
+    CurrentChallenge shared() {
+        return new CurrentChallenge(root);
+    }
+
+    /** Whether the shell is connected to whichever challenge is the current one. */
+    boolean follows() {
+        return follows;
+    }
+
+    /** The challenge in whose directory the shell's current folder is. */
+    Optional<Attempt> aroundHere() {
+        return nearby().filter(here::startsWith).findFirst().flatMap(Attempt::current);
     }
 
     private static Optional<Path> rootAbove(@Nullable Path dir) {
@@ -70,7 +89,12 @@ public final class Attempts {
 
     private static Stream<Path> children(Path folder) {
         File[] files = folder.toFile().listFiles();
-        return files == null ? Stream.empty() : Stream.of(files).map(File::toPath).sorted();
+        Path link = new CurrentChallenge(folder).link();
+        return Stream.ofNullable(files)
+                .flatMap(Stream::of)
+                .map(File::toPath)
+                .filter(dir -> !dir.equals(link))
+                .sorted();
     }
 
     private Stream<Path> dirs() {

@@ -7,11 +7,15 @@ import io.jarnetes.challenges.Summary;
 import io.jarnetes.challenges.files.ChallengeFiles;
 import io.jarnetes.console.lessons.Language;
 import io.jarnetes.kubemodel.Json;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code challenge list}: the built-in challenges, and the teachers' that were started. */
@@ -98,6 +102,11 @@ public final class ProgressList {
                         "running", row.any(Attempt::runs),
                         "hintsUsed", row.hints(),
                         "solutionSeen", row.any(Attempt::sawSolution));
+        putEarliest(json, "startedAt", row.attempts().stream().map(Attempt::firstStarted));
+        putEarliest(
+                json,
+                "solvedAt",
+                row.attempts().stream().flatMap(each -> each.solvedAt().stream()));
         if (!row.attempts().isEmpty()) {
             Attempt last = row.attempts().getLast();
             json.put("dataDir", last.dir().toString());
@@ -106,5 +115,12 @@ public final class ProgressList {
             }
         }
         return json;
+    }
+
+    /** Whole seconds, because jq reads no fractions. */
+    private static void putEarliest(ObjectNode json, String field, Stream<Instant> times) {
+        times.min(Comparator.naturalOrder())
+                .ifPresent(
+                        time -> json.put(field, time.truncatedTo(ChronoUnit.SECONDS).toString()));
     }
 }

@@ -49,24 +49,20 @@ public final class Session {
     }
 
     public void start(Folder folder, boolean ephemeral) {
-        start(new Original(folder, ""), ephemeral);
+        open(new Original(folder, ""), ephemeral, false, () -> {});
     }
 
     public void reset(Folder folder, boolean ephemeral) {
-        reset(new Original(folder, ""), ephemeral);
+        open(new Original(folder, ""), ephemeral, true, () -> {});
     }
 
-    /** Builds the challenge, or continues it. Returns when the student can begin. */
-    void start(Original original, boolean ephemeral) {
-        open(original, ephemeral, false);
-    }
-
-    /** Builds the challenge anew, in place of any that the directory holds. */
-    void reset(Original original, boolean ephemeral) {
-        open(original, ephemeral, true);
-    }
-
-    private void open(Original original, boolean ephemeral, boolean anew) {
+    /**
+     * Builds the challenge, or continues it. Returns when the student can begin.
+     *
+     * @param anew whether to build it in place of any that the directory holds
+     * @param beforeLaunch called once the challenge's files have been accepted
+     */
+    void open(Original original, boolean ephemeral, boolean anew, Runnable beforeLaunch) {
         // A mistake in the folder must cost neither a directory nor the running cluster.
         Challenge parsed =
                 anew || !ChallengeFiles.isBuilt(dir) ? Challenge.read(original.folder()) : null;
@@ -90,6 +86,7 @@ public final class Session {
                         original.path());
             }
             Attempt.current(dir).orElseThrow().recordStart(anyPorts);
+            beforeLaunch.run();
             if (!runs) {
                 launch(anyPorts);
             }

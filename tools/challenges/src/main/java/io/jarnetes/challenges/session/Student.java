@@ -1,12 +1,15 @@
 package io.jarnetes.challenges.session;
 
 import io.jarnetes.base.Invocation;
+import io.jarnetes.base.output.Sentence;
 import io.jarnetes.base.output.Terminal;
 import io.jarnetes.challenges.Attempt;
 import io.jarnetes.challenges.Catalog;
 import io.jarnetes.challenges.Challenge;
 import io.jarnetes.challenges.files.ChallengeContainer;
 import io.jarnetes.challenges.files.ChallengeFiles;
+import io.jarnetes.challenges.files.CurrentChallenge;
+import io.jarnetes.challenges.files.Launchers;
 import io.jarnetes.challenges.format.Text;
 import io.jarnetes.challenges.goals.Verdict;
 import io.jarnetes.cluster.directory.DataDirectory;
@@ -17,11 +20,11 @@ import io.jarnetes.kubemodel.Json;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.UserShell;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  * A student's commands, and what they print. Each takes a challenge's name or folder, or an empty
  * word for the current one.
  */
-public record Student(Attempts attempts, Screen screen, Invocation invocation) {
+public record Student(
+        Attempts attempts, Screen screen, Invocation invocation, Launchers launchers) {
 
     /**
      * @param anew whether this is a reset
@@ -45,23 +49,22 @@ public record Student(Attempts attempts, Screen screen, Invocation invocation) {
         Path dir = before == null ? attempts.newDir(original.folder().name()) : before.dir();
         requireUsable(dir, original);
         boolean continues = !anew && ChallengeFiles.isBuilt(dir);
-        if (ChallengeContainer.of(invocation.env()).isPresent()) {
-            freePorts(dir, original);
-        }
         if (Terminal.isInteractive(invocation)) {
             screen.say("Starting %s ...\n", "正在啟動 %s……\n", original.folder().name());
         }
-        if (anew) {
-            new Session(dir, invocation).reset(original, ephemeral);
-        } else {
-            new Session(dir, invocation).start(original, ephemeral);
-        }
+        new Session(dir, invocation).open(original, ephemeral, anew, () -> takeOver(dir));
         Attempt attempt = Attempt.current(dir).orElseThrow();
         printTask(attempt);
         if (continues) {
             printContinued(attempt, original);
         }
         printOthers(attempt);
+        attempts.aroundHere()
+                .filter(other -> !other.dir().equals(dir))
+                .ifPresent(other ->
+                        screen.say(
+                                "Your current folder still belongs to %s. This challenge's files are in %s.",
+                                "你目前所在的資料夾仍屬於 %s。這個挑戰的檔案在 %s。", other.name(), dir));
     }
 
     /** A command that can't be taken back doesn't guess its challenge. */
@@ -101,11 +104,32 @@ public record Student(Attempts attempts, Screen screen, Invocation invocation) {
         }
     }
 
-    /** Stops the challenge that has a lab's ports, unless the new one has a mistake. */
-    private void freePorts(Path dir, Original original) {
+    /**
+     * Makes a challenge the current one, unless that one keeps running. It is stopped only for a
+     * shell that follows it, so that scripts can run several, and in a lab, which has ports for
+     * one.
+     */
+    private void takeOver(Path dir) {
+        CurrentChallenge shared = attempts.shared();
+        boolean inRoot = shared.root().equals(dir.getParent());
+        boolean inLab = ChallengeContainer.of(invocation.env()).isPresent();
+        boolean free = inRoot;
         for (Attempt other : attempts.runningBeside(dir)) {
-            var _ = Challenge.read(original.folder());
-            stop(other);
+            boolean isCurrent = shared.dir().equals(Optional.of(other.dir()));
+            if (inLab || (isCurrent && inRoot && attempts.follows())) {
+                stop(other);
+            } else if (isCurrent) {
+                free = false;
+            }
+        }
+        try {
+            if (free) {
+                shared.moveTo(dir, launchers);
+            }
+        } catch (IOException e) {
+            screen.say(
+                    "A shell can't follow you from one challenge to the next here: %s",
+                    "在這裡，shell 無法跟著你切換挑戰：%s", Sentence.of(e));
         }
     }
 
@@ -127,8 +151,14 @@ public record Student(Attempts attempts, Screen screen, Invocation invocation) {
         screen.markdown(challenge.task());
         screen.say("\nGoals:", "\n目標：");
         challenge.goals().texts().forEach(goal -> screen.line("  - " + goal.in(screen.language())));
-        screen.say(
-                "\nConnect your shell:\n\n  %s\n", "\n連接你的 shell：\n\n  %s\n", connectLine(attempt));
+        if (attempts.follows() && isConnected(attempt)) {
+            screen.say(
+                    "\nThis shell is connected. In another one, type:",
+                    "\n這個 shell 已連接。在其他 shell 請輸入：");
+        } else {
+            screen.say("\nConnect your shell:", "\n連接你的 shell：");
+        }
+        screen.line("\n  " + connectLine(attempt) + "\n");
         screen.say(
                 "Then `%s` checks the goals, and `%s` helps.",
                 "之後可用 `%s` 檢查目標，用 `%s` 取得提示。",
@@ -196,18 +226,14 @@ public record Student(Attempts attempts, Screen screen, Invocation invocation) {
         screen.say(
                 "\nSolved. `%s` explains the cause.",
                 "\n挑戰成功。`%s` 會說明原因。", command("solution", attempt));
-        List<String> open = new ArrayList<>(Catalog.names());
-        Collections.rotate(open, -open.indexOf(attempt.name()) - 1);
-        attempts.all().stream()
-                .filter(each -> each.isSolved() && each.source().isEmpty())
-                .forEach(each -> open.remove(each.name()));
-        if (attempt.source().isEmpty() && !open.isEmpty()) {
-            screen.say(
-                    "Next:\n  %s\n  %s",
-                    "下一個：\n  %s\n  %s",
-                    command("stop", attempt),
-                    screen.command("start", open.subList(0, 1)));
-        }
+        attempt.next()
+                .ifPresent(next -> {
+                    screen.say("Next:", "下一個：");
+                    if (!attempts.follows() || !isConnected(attempt)) {
+                        screen.line("  " + command("stop", attempt));
+                    }
+                    screen.line("  " + screen.command("start", List.of(next)));
+                });
     }
 
     public void hint(String word) {
@@ -298,13 +324,13 @@ public record Student(Attempts attempts, Screen screen, Invocation invocation) {
 
     private boolean isConnected(Attempt attempt) {
         return Stream.of(DataDirectory.VARIABLE, "KUBECONFIG", "ETCDCTL_CACERT")
-                .map(name -> invocation.env().getOrDefault(name, "") + File.separator)
-                .allMatch(path -> path.startsWith(attempt.dir() + File.separator));
+                .map(name -> CurrentChallenge.resolved(invocation.env().getOrDefault(name, "")))
+                .allMatch(
+                        path -> (path + File.separator).startsWith(attempt.dir() + File.separator));
     }
 
     private String connectLine(Attempt attempt) {
-        return ReadyText.setVariables(
-                attempt.dir(), ShellSyntax.current(), CommandName.of(invocation.env()));
+        return attempt.connectLine(CommandName.of(invocation.env()));
     }
 
     public void stop(String word) {

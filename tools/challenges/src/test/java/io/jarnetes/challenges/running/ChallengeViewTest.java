@@ -35,12 +35,14 @@ class ChallengeViewTest {
     private final String token = Console.newToken();
     private final AtomicLong nanos = new AtomicLong();
 
+    private volatile boolean met;
+
     /** The second check fails. */
     private List<Outcome> check() {
         if (checks.incrementAndGet() == 2) {
             throw new IllegalStateException("a file is missing");
         }
-        return List.of(new Outcome(new Text("", ""), false, new Text("why", "原因")));
+        return List.of(new Outcome(new Text("", ""), met, new Text("why", "原因")));
     }
 
     private Console open() throws IOException {
@@ -95,6 +97,21 @@ class ChallengeViewTest {
             assertThat(get(console, "challenge/goals").at("/error/message").asString())
                     .isEqualTo("a file is missing");
             assertThat(get(console, "challenge/goals").path("error")).isEmpty();
+        }
+    }
+
+    @Test
+    void theSolutionAndTheNextChallengeComeOnlyWhileAllGoalsAreMet() throws IOException {
+        checks.set(2);
+        try (Console console = open()) {
+            Attempt.current(dir).orElseThrow().recordSolved();
+            assertThat(get(console, "challenge/goals").propertyNames()).containsOnly("goals");
+            met = true;
+            nanos.addAndGet(Duration.ofMinutes(1).toNanos());
+            JsonNode solved = get(console, "challenge/goals");
+            assertThat(solved.path("explanation")).isNotEmpty();
+            assertThat(solved.path("next").asString())
+                    .isEqualTo("jarnetes challenge start first-day");
         }
     }
 

@@ -37,6 +37,8 @@ class ChallengeCommandsTest {
 
     private static final String DIR = "jarnetes-challenges/mine";
 
+    private static final String SHARED = "jarnetes-challenges/jarnetes.env";
+
     /** The variables of the first start, which must go on working, and another current folder. */
     private static final String CONNECTED = ". ./first.env; cd other; ";
 
@@ -57,6 +59,7 @@ class ChallengeCommandsTest {
                         journey(
                                 "starts once and resets",
                                 ChallengeCommandsTest::startsOnceAndResets),
+                        journey("one shell follows", ChallengeCommandsTest::follows),
                         journey(
                                 "rebuilds after an interruption",
                                 ChallengeCommandsTest::rebuilds)));
@@ -78,7 +81,8 @@ class ChallengeCommandsTest {
             steps.accept(this);
             assertThat(home.resolve("other")).isEmptyDirectory();
         } finally {
-            type("challenge stop || true");
+            type(
+                    "for dir in jarnetes-challenges/*/; do challenge stop --data-dir $dir || true; done");
         }
     }
 
@@ -149,6 +153,43 @@ class ChallengeCommandsTest {
         write("challenge.yaml", DEFINITION.formatted("put: {key: /b, value: new}"));
         assertThat(type("challenge start; . " + DIR + "/jarnetes.env; etcdctl get /b"))
                 .endsWith("/b\nnew\n");
+    }
+
+    private void follows() {
+        write("challenge.yaml", DEFINITION.formatted("put: {key: /b, value: mine}"));
+        type(
+                "cp -r mine big; cp -r mine beside; mkdir wrong; echo 'level: [' > wrong/challenge.yaml");
+        type("sed -i 's/members: 1/members: 3/; s/value: mine/value: big/' big/challenge.yaml");
+        assertThat(type(START)).contains(". " + home.resolve(SHARED));
+        String address = type("cat " + DIR + "/console.url");
+        // The copy shows that the variables of the first start are enough.
+        String once = ". ./once.env; ";
+        type("cp %s once.env".formatted(SHARED));
+        assertThat(type(once + "! jarnetes challenge start ./wrong 2>&1; etcdctl get /b"))
+                .endsWith("/b\nmine\n");
+
+        assertThat(
+                        type(
+                                once
+                                        + "cd $JARNETES_DATA_DIR/manifests; jarnetes challenge start %s/big --ephemeral-ports"
+                                                .formatted(home)))
+                .containsSubsequence(
+                        "Stopped mine", "This shell is connected", "still belongs to mine");
+        assertThat(type(once + "etcdctl get /b")).endsWith("/b\nbig\n");
+        assertThat(type(once + "etcdctl endpoint status").lines()).hasSize(3);
+        assertThat(type(once + "kubectl -n kube-system get pods")).contains("etcd-3-controlplane");
+        assertThat(type(once + "jarnetes challenge hint"))
+                .startsWith("big:")
+                .doesNotContain("ANOTHER");
+        assertThat(type("cat jarnetes-challenges/big/console.url")).isEqualTo(address);
+
+        // A shell that doesn't follow runs challenges side by side, as scripts expect.
+        assertThat(type("challenge start ./beside --ephemeral-ports"))
+                .contains("beside/jarnetes.env", "big is still running");
+        assertThat(type(once + "etcdctl get /b; jarnetes challenge stop beside"))
+                .contains("/b\nbig\n");
+        assertThat(type(once + "jarnetes challenge start mine; etcdctl get /b"))
+                .endsWith("/b\nmine\n");
     }
 
     private void write(String name, String text) {

@@ -1,0 +1,135 @@
+package io.jarnetes.challenges.files;
+
+import io.jarnetes.cluster.directory.DataDirectory;
+import io.jarnetes.cluster.directory.PrivateFile;
+import io.jarnetes.cluster.manifests.Manifests;
+import io.jarnetes.cluster.text.ShellSyntax;
+import io.jarnetes.cluster.up.EnvFile;
+import io.jarnetes.os.Platform;
+import io.jarnetes.os.UserShell;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Lets a shell follow a student from one challenge to the next. The folder of all challenges has a
+ * link to the current one, and a {@code jarnetes.env} whose paths lead through that link. Only
+ * etcd's endpoints aren't paths, and differ between challenges, so our programs look them up.
+ *
+ * @param root the folder that contains the challenges' data directories
+ */
+public record CurrentChallenge(Path root) {
+
+    /** Names the root. */
+    public static final String VARIABLE = "JARNETES_CHALLENGES_DIR";
+
+    /** Beside the link, so that {@code jarnetes} is still found after a start that has failed. */
+    private static final Path PROGRAMS = Path.of(".bin");
+
+    private static final Pattern THROUGH_LINK =
+            Pattern.compile(
+                    "(?s)(?<flag>--[\\w-]+=|)(?<root>.*[/\\\\])"
+                            + Pattern.quote(Manifests.LINK)
+                            + "(?<rest>[/\\\\].*|)");
+
+    /** Empty unless this data directory is the current one in its folder. */
+    public static Optional<CurrentChallenge> at(Path dir) {
+        return Optional.ofNullable(dir.getParent())
+                .map(CurrentChallenge::new)
+                .filter(current -> current.leadsTo(dir));
+    }
+
+    public Path link() {
+        return root.resolve(Manifests.LINK);
+    }
+
+    /** The current challenge's data directory, by its own name. */
+    public Optional<Path> dir() {
+        File[] files = Files.exists(link()) ? root.toFile().listFiles() : null;
+        return Stream.ofNullable(files)
+                .flatMap(Stream::of)
+                .map(File::toPath)
+                .filter(dir -> leadsTo(dir) && ChallengeFiles.isChallenge(dir))
+                .findFirst();
+    }
+
+    /** Compares the files, because Java can't read where one of Windows' junctions leads. */
+    private boolean leadsTo(Path dir) {
+        try {
+            return !dir.equals(link()) && Files.isSameFile(link(), dir);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Makes a data directory in the root the current one.
+     *
+     * @throws IOException also if the disk has no links
+     */
+    public void moveTo(Path dir, Launchers launchers) throws IOException {
+        if (!leadsTo(dir)) {
+            Platform.current().linkToSibling(link(), dir);
+        }
+        // The root, the jar or Java may have moved since the last start.
+        launchers.write(root.resolve(PROGRAMS), ChallengeFiles.PROGRAMS);
+        PrivateFile.write(DataDirectory.envFile(root), script(UserShell.SH));
+    }
+
+    /** The lines that make a shell follow the link. */
+    public String script(UserShell shell) {
+        Map<String, String> variables = new LinkedHashMap<>(EnvFile.withoutEndpoints(link()));
+        variables.put(VARIABLE, root.toString());
+        ShellSyntax syntax = new ShellSyntax(shell);
+        return syntax.exports(variables)
+                + syntax.unset(EnvFile.ENDPOINTS)
+                + ChallengePolicy.shellLines(shell, VARIABLE, PROGRAMS);
+    }
+
+    /**
+     * Replaces the link in a path, or in a flag with a path, by the challenge's own name. Commands
+     * compare paths and record them, and must not take the link for another directory.
+     */
+    public static String resolved(String word) {
+        Matcher path = THROUGH_LINK.matcher(word);
+        try {
+            return path.matches()
+                    ? new CurrentChallenge(Path.of(path.group("root")))
+                            .dir()
+                            .map(dir -> path.group("flag") + dir + path.group("rest"))
+                            .orElse(word)
+                    : word;
+        } catch (InvalidPathException e) {
+            return word;
+        }
+    }
+
+    /** Adds etcd's endpoints for a shell that follows the link, unless the user has set them. */
+    public static Map<String, String> withEndpoints(Map<String, String> env) {
+        String named = env.getOrDefault(DataDirectory.VARIABLE, "");
+        if (!named.endsWith(Manifests.LINK) || env.containsKey(EnvFile.ENDPOINTS)) {
+            return env;
+        }
+        Map<String, String> all = new HashMap<>(env);
+        try {
+            Path dir = Path.of(named);
+            String text = Files.readString(DataDirectory.envFile(dir));
+            all.put(
+                    EnvFile.ENDPOINTS,
+                    EnvFile.variables(text, dir).getOrDefault(EnvFile.ENDPOINTS, ""));
+        } catch (IOException | InvalidPathException e) {
+            // The challenge is stopped. Its certificates open no other cluster at the usual
+            // address.
+        }
+        return all;
+    }
+}
