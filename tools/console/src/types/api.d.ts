@@ -278,7 +278,8 @@ declare namespace Api {
     "raft/action": { command: string };
     "raft/events": { next: number; skipped: number; events: RaftEvent[] };
     challenge: Challenge;
-    "challenge/goals": { goals: Goal[] };
+    /** The explanation and the next challenge's command come only while all goals are met. */
+    "challenge/goals": { goals: Goal[]; explanation?: Node[]; next?: string };
     "challenge/hint": object;
     lessons: { lessons: Lesson[] };
     lesson: Lesson & { body: Node[] };

@@ -14,7 +14,8 @@ export function access(workshop) {
     "Without the token the page is locked; with it, the token leaves the address",
     async (openGuest) => {
       const guest = await openGuest(browser, origin);
-      await guest.see(".empty", "locked");
+      await guest.see(".empty", /locked.*console\.url/);
+      assert.equal(await guest.page.locator(".top nav a").count(), 0);
       await guest.page.goto(`${origin}/?token=wrong`);
       await guest.see(".empty", "locked");
       await guest.page.goto(cluster.address);

@@ -32,7 +32,7 @@ export function challenge({ browser, tab }) {
     await tab.seeNo(".top a", "Challenge");
   });
 
-  scenario("A teacher's challenge is solved, beginning without a quorum", async (openGuest) => {
+  scenario("A teacher's challenge is solved without a quorum, and the tab follows", async (openGuest) => {
     const cluster = new Cluster();
     try {
       const guest = await openGuest(browser, await start(cluster));
@@ -47,13 +47,15 @@ export function challenge({ browser, tab }) {
         `${connect}; for try in $(seq 90); do kubectl create configmap ticket || kubectl get configmap ticket && break; sleep 1; done`,
       );
       await guest.see(".solved", "Solved");
-      await cluster.shell("jarnetes challenge stop --data-dir data");
+      await guest.see(".explanation", "The whole answer");
+      await cluster.shell("jarnetes challenge stop");
       await guest.see(".trouble .command", "challenge start");
       await guest.seeNo(".goal.met");
-    } catch (error) {
-      await cluster.shell("jarnetes stop --data-dir data || true");
-      throw error;
+      await cluster.shell(`${connect}; jarnetes challenge start first-day --ephemeral-ports`);
+      await guest.see(".task", "First day");
+      await guest.see("button", "Show hint 1 of 3");
     } finally {
+      await cluster.shell("jarnetes challenge stop || true");
       await cluster.stop();
     }
   });
@@ -69,8 +71,8 @@ async function start(cluster) {
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, `${text}\n`);
   }
-  await cluster.shell("jarnetes challenge start ./monday --data-dir data --ephemeral-ports");
-  return readFileSync(join(cluster.folder, "data/console.url"), "utf8").trim();
+  await cluster.shell("jarnetes challenge start ./monday --ephemeral-ports");
+  return readFileSync(join(cluster.folder, "jarnetes-challenges/console.url"), "utf8").trim();
 }
 
 /** @param {Tab} guest */
@@ -93,7 +95,7 @@ async function revealHints(guest, cluster) {
   await guest.see(".hint:focus", `First clue ${MARKUP}`);
   const [answer, printed] = await Promise.all([
     guest.page.waitForResponse(/api\/challenge\?/),
-    cluster.shell("jarnetes challenge hint --data-dir data"),
+    cluster.shell("jarnetes challenge hint"),
   ]);
   assert.match(printed, /Second clue/);
   assert.doesNotMatch(await answer.text(), /Third clue|whole answer|member start/);

@@ -15,6 +15,7 @@ export function raft(workshop) {
   async function mend() {
     await tab.press("Mend everything");
     await tab.seeNo(".member :is(.badge.bad, .badge.warn)");
+    await tab.seeNo(".button.primary");
     await tab.see(".verdict", "leads");
   }
 

@@ -25,9 +25,11 @@ export function registry(workshop) {
     await tab.see(".hex", /^0000 +7b 22/);
   });
 
-  scenario("The first screen shows what fills etcd, and leads to it by keyboard", async () => {
+  scenario("The first screen leads to what fills etcd, and on by keyboard", async () => {
     await tab.visit("registry");
-    await tab.see(".usage-parts dt", /^Free pages \d/);
+    await tab.see(".empty .usage-parts dt", /^Free pages \d/);
+    assert.equal(await page.locator(".usage-bar").count(), 1);
+    await tab.click("a", "What fills etcd");
     const key = "heavy/<img src=x onerror=alert(1)>";
     for (const letter of "abc") await cluster.put(key, letter.repeat(200_000));
     await tab.see("[aria-label='Largest keys'] a", `${key}600 kB`);
@@ -55,6 +57,11 @@ export function registry(workshop) {
     await tab.seeNo(".tree a", "000099");
     await page.getByRole("searchbox").fill("MANY 00014");
     await tab.see(".panel-foot", /Keys: 11\D/);
+    await page.getByRole("searchbox").press("ArrowDown");
+    await tab.see(".tree a:focus", "000014");
+    await page.getByRole("searchbox").fill("many 000149");
+    await page.keyboard.press("Enter");
+    await tab.see("h1", "many/000149");
     await page.getByRole("searchbox").fill("no-such-key");
     await tab.see(".empty", "No key matches");
   });

@@ -27,6 +27,19 @@ export function ripple(workshop) {
     await tab.see("h1", "/registry/pods/default/web-");
   });
 
+  scenario("A difference folds kubectl's copy of the object", async () => {
+    await tab.visit("ripple");
+    await cluster.shell(
+      `kubectl create configmap applied --save-config --from-literal=text=${"x".repeat(500)}`,
+    );
+    await tab.click(".write", "ConfigMap applied");
+    const line = await tab.see(".diff summary", '"kind":"ConfigMap"');
+    const folded = await line.evaluate((element) => element.clientHeight);
+    assert.equal(await page.locator(".diff summary").count(), 1);
+    await line.click();
+    assert.ok((await line.evaluate((element) => element.clientHeight)) > 3 * folded);
+  });
+
   scenario("Ripple shows a write's measured way, or says that it wasn't observed", async () => {
     await tab.visit("ripple");
     await cluster.shell("kubectl create configmap measured");

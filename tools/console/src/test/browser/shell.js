@@ -53,6 +53,23 @@ export function shell(workshop) {
     assert.equal(await background(), light);
   });
 
+  scenario("A command wraps only at its spaces", async (openGuest) => {
+    const guest = await openGuest(browser, `${cluster.address}#/lessons?id=01-first-keys`);
+    const code = await guest.see(".command code", "--prefix");
+    const lines = await code.evaluate((element) => {
+      const found = [];
+      for (let width = 20; width < 60; width++) {
+        element.style.flex = `0 0 ${width}ch`;
+        const flag = [...element.children].find((word) => word.textContent === "--prefix");
+        const range = document.createRange();
+        range.selectNodeContents(flag ?? element);
+        found.push(range.getClientRects().length);
+      }
+      return found;
+    });
+    assert.equal(Math.max(...lines), 1);
+  });
+
   scenario("Wrong addresses say what to do", async () => {
     await tab.visit("constructor");
     await tab.see(".empty", "no such view");

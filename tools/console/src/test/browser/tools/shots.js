@@ -21,7 +21,9 @@ async function shoot(name, selector) {
 }
 
 try {
-  await shoot("start", ".usage-charts");
+  await shoot("start", ".usage-summary");
+  await tab.click("a", "What fills etcd");
+  await shoot("usage", ".usage-charts");
   await watchDeployment(workshop);
   await tab.click(".tab", "Way through Raft");
   await shoot("way", ".way");

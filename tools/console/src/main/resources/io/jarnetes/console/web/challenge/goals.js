@@ -1,6 +1,7 @@
 import { h } from "preact";
 import { t } from "../core/language.js";
 import { useQuery } from "../core/query.js";
+import { showNode } from "../lessons/markup.js";
 import { CommandLine } from "../ui/commands.js";
 import { Badge } from "../ui/controls.js";
 import { Icon } from "../ui/icon.js";
@@ -14,12 +15,13 @@ const LOOKS = /** @type {const} */ ({
   unknown: { tone: "plain", icon: "clock" },
 });
 
-/** @param {{ lang: string, solution: string }} props */
-export function Goals({ lang, solution }) {
+/** @param {{ lang: string }} props */
+export function Goals({ lang }) {
   const { data, error } = useQuery("challenge/goals", { lang }, { everyMillis: POLL_MILLIS });
   const goals = data?.goals ?? [];
   // After an error the last answer stays, but it may no longer be true.
   const known = !error && goals.length > 0;
+  const explanation = known && data?.explanation;
   const met = goals.filter((goal) => goal.met).length;
   return h(
     "section",
@@ -34,7 +36,7 @@ export function Goals({ lang, solution }) {
         known && t("challenge.progress", { met, count: goals.length }),
       ),
     ),
-    known && met === goals.length && h(Solved, { solution }),
+    explanation && h(Solved, { next: data?.next }),
     error?.message && h(Notice, { tone: "bad" }, t("findings.unknown"), " ", error.message),
     !error && !known && h(Notice, null, t(data ? "challenge.preparing" : "checking")),
     h(
@@ -42,6 +44,13 @@ export function Goals({ lang, solution }) {
       null,
       goals.map((goal) => h(Goal, { ...goal, known })),
     ),
+    explanation &&
+      h(
+        "article",
+        { class: "lesson explanation" },
+        h("h3", null, t("challenge.compare")),
+        explanation.map((node) => showNode(node)),
+      ),
   );
 }
 
@@ -56,13 +65,12 @@ function Goal({ text, met, reason, known }) {
   );
 }
 
-/** @param {{ solution: string }} props */
-function Solved({ solution }) {
+/** @param {{ next?: string }} props */
+function Solved({ next }) {
   return h(
     "div",
     { class: "solved" },
     h("h3", { class: "line" }, h(Icon, { name: "challenge" }), t("challenge.solved")),
-    t("challenge.compare"),
-    h(CommandLine, { command: solution }),
+    next && [t("challenge.next"), h(CommandLine, { command: next })],
   );
 }

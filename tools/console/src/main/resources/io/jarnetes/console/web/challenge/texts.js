@@ -8,10 +8,8 @@ export default /** @satisfies {Texts} */ ({
   "challenge.unknown": ["Unknown", "未知"],
   "challenge.preparing": ["The challenge is being set up…", "正在準備挑戰…"],
   "challenge.solved": ["Solved!", "挑戰成功！"],
-  "challenge.compare": [
-    "Read about the cause, and compare your repair:",
-    "看看原因的說明，並和你的修法比較：",
-  ],
+  "challenge.next": ["For the next challenge, type in your shell:", "在 shell 輸入以下指令，開始下一個挑戰："],
+  "challenge.compare": ["The cause, and one way to repair it", "原因，以及一種修法"],
   "challenge.hints": ["Hints", "提示"],
   "challenge.hint": ["Hint {number}", "提示 {number}"],
   "challenge.reveal": ["Show hint {number} of {count}", "顯示提示 {number}（共 {count} 個）"],
@@ -37,7 +35,11 @@ export default /** @satisfies {Texts} */ ({
     "無法讀取 etcd，這是最後已知的狀態。",
   ],
   "challenge.gone": [
-    "The challenge seems to have been stopped or reset. Run this, and open the console's new address:",
-    "挑戰似乎已停止或重設。請執行這個指令，再開啟主控台的新網址：",
+    "The challenge isn't running. This page waits for the next one. To continue this one, type:",
+    "挑戰沒有在執行。這個頁面會等候下一個挑戰。若要繼續這個挑戰，請輸入：",
+  ],
+  "challenge.locked": [
+    "The challenge's console has a new address. This command prints it:",
+    "挑戰的主控台有了新的網址。這個指令會印出網址：",
   ],
 });

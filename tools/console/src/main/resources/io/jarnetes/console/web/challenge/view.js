@@ -38,7 +38,7 @@ export function ChallengeView({ info: { readOnly } }) {
       h(
         "div",
         { class: "scroll" },
-        h(Goals, { lang, solution: task.solution }),
+        h(Goals, { lang }),
         h(
           "div",
           { class: "panel connect" },

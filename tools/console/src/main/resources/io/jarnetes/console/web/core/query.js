@@ -6,7 +6,10 @@ const RETRY_MILLIS = 1500;
 
 /**
  * @template T
- * @typedef {{ data?: T, error?: import("./api.js").ApiError }} Result
+ * @typedef {object} Result
+ * @property {T} [data]
+ * @property {Params} [asked] the parameters that gave this data
+ * @property {import("./api.js").ApiError} [error]
  */
 
 /**
@@ -25,7 +28,8 @@ export function useQuery(path, params, { version, everyMillis } = {}) {
   pacer.task = async () => {
     if (document.hidden) return RETRY_MILLIS;
     try {
-      setResult({ data: await request(path, typeof params === "function" ? params() : params) });
+      const asked = typeof params === "function" ? params() : params;
+      setResult({ data: await request(path, asked), asked });
       return everyMillis;
     } catch (thrown) {
       const error = asApiError(thrown);

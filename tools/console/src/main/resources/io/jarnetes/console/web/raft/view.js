@@ -14,6 +14,7 @@ import { Replay } from "./replay.js";
 import { Stage } from "./stage.js";
 
 const POLL_MILLIS = 400;
+const REPAIRS = ["start", "unpause", "connect", "unslow"];
 
 /**
  * Its address has `replay`, the number of the event at which a replay begins.
@@ -32,7 +33,10 @@ export function RaftView({ params, info }) {
 /** @param {{ raft: Api.Raft, info: Api.Info, replay?: number }} props */
 function Cluster({ raft, info, replay }) {
   const { members } = raft;
-  const { button, failure } = useActions(!info.challenge);
+  const broken = members.some(({ actions }) =>
+    actions.some(({ action, enabled }) => enabled && REPAIRS.includes(action)),
+  );
+  const { button, failure } = useActions(broken && !info.challenge);
   useCommand({ commands: ["etcdctl endpoint status --cluster -w table"] });
   const newest = Math.max(...members.map(({ lastIndex }) => lastIndex ?? 0));
   const cards = members.map((member) =>
@@ -101,8 +105,7 @@ function useActions(recommends) {
       );
       setRunning((all) => all.filter((other) => other !== command));
     }
-    const primary =
-      recommends && ["mend", "start", "unpause", "connect", "unslow"].includes(action);
+    const primary = recommends && (action === "mend" || REPAIRS.includes(action));
     return h(
       CommandButton,
       { command, onClick, primary, disabled: !enabled || running.includes(command) },

@@ -8,6 +8,7 @@ import { Badge, Toggle, keepInSight, moveByArrows } from "../ui/controls.js";
 import { Icon } from "../ui/icon.js";
 import { Empty, whenLoaded } from "../ui/states.js";
 import { Doubts } from "../values/salvage.js";
+import { useSearchKeys } from "./search-keys.js";
 
 /** A folder shows one page at a time, so its size doesn't matter to the browser. */
 const PAGE_KEYS = 100;
@@ -24,6 +25,8 @@ export function TreePanel({ params, state }) {
   const { data } = listing.result;
   /** @param {Event} event */
   const onInput = (event) => amend({ q: /** @type {HTMLInputElement} */ (event.target).value });
+  const list = useRef(/** @type {HTMLDivElement | null} */ (null));
+  const onKeyDown = useSearchKeys(list, params.q, listing.result);
   return h(
     "section",
     { class: "panel tree", "aria-label": t("keys") },
@@ -38,11 +41,12 @@ export function TreePanel({ params, state }) {
         maxLength: 200,
         value: params.q ?? "",
         onInput,
+        onKeyDown,
       }),
     ),
     h(
       "div",
-      { class: "scroll", onKeyDown: moveByArrows },
+      { class: "scroll", ref: list, onKeyDown: moveByArrows },
       state.status === "loading"
         ? h("p", { class: "loading" }, t("status.loading"))
         : data?.entries.length === 0 && !listing.back

@@ -11,8 +11,12 @@ const PARTS = /** @type {const} */ (["current", "history", "overhead", "free"]);
 const SALVAGED_PARTS = /** @type {const} */ (["current", "history", "unknown"]);
 const EVERY_MILLIS = 2000;
 
-/** What fills etcd: the picture of `jarnetes registry du`. */
-export function UsagePanel() {
+/**
+ * The welcome with one bar, or in detail what fills etcd: the picture of `jarnetes registry du`.
+ *
+ * @param {{ detailed: boolean }} props
+ */
+export function UsagePanel({ detailed }) {
   const [wish] = useState({ measure: false });
   const [presses, setPresses] = useState(0);
   function takeWish() {
@@ -31,13 +35,14 @@ export function UsagePanel() {
   const { usage, percent = null } = data ?? {};
   const action = data?.large && h("button", { class: "button", onClick }, t("usageMeasure"));
   const progress = percent !== null && t("usageMeasuring", { percent });
-  if (!usage) {
+  if (!usage || !detailed) {
     return h(
       Empty,
       { icon: "registry", title: t("chooseKey") },
       t("chooseKeyAdvice"),
-      h("p", null, progress || (action ? t("usageLarge") : error?.message)),
-      action,
+      usage
+        ? h(Summary, usage.parts)
+        : [h("p", null, progress || (action ? t("usageLarge") : error?.message)), action],
     );
   }
   return h(
@@ -68,6 +73,16 @@ export function UsagePanel() {
       data?.commands.map((command) => h(CommandLine, { command })),
     ),
     h("div", { class: "panel-foot" }, t("chooseKeyAdvice")),
+  );
+}
+
+/** @param {Api.Usage["parts"]} parts */
+function Summary(parts) {
+  return h(
+    "div",
+    { class: "usage-summary" },
+    h(Parts, parts),
+    h("a", { class: "button", href: linkWith({ usage: 1 }) }, t("usage")),
   );
 }
 

@@ -7,7 +7,7 @@ import { TreePanel } from "./tree.js";
 import { UsagePanel } from "./usage.js";
 
 /**
- * Its address has `key`, `prefix`, `rev`, `q`, `deleted`, `tab` and `fields`.
+ * Its address has `key`, `prefix`, `rev`, `q`, `deleted`, `tab`, `fields` and `usage`.
  *
  * @param {ViewProps} props
  */
@@ -21,7 +21,7 @@ export function RegistryView(props) {
     h(
       "section",
       { class: "panel", "aria-label": t(params.key ? "value" : "usage") },
-      params.key ? h(KeyPanel, { ...props, key: params.key }) : h(UsagePanel, null),
+      params.key ? h(KeyPanel, { ...props, key: params.key }) : h(UsagePanel, { detailed: Boolean(params.usage) }),
     ),
   );
 }

@@ -52,7 +52,7 @@ export function App() {
  */
 function trouble({ phase, info, state }, view) {
   if (phase === "offline")
-    return h(Notice, { tone: "bad" }, howToContinue(info) ?? t("advice.offline"));
+    return h(Notice, { tone: "bad" }, howToContinue("challenge.gone", info) ?? t("advice.offline"));
   // These two views say so themselves, and their buttons shouldn't move under the pointer.
   if (phase !== "open" || view === "raft" || view === "challenge") return null;
   if (state?.status === "ok" && info?.salvage.length)
@@ -67,14 +67,11 @@ function trouble({ phase, info, state }, view) {
 }
 
 /**
- * Each start of a challenge has a new token, so the page can't get back in by itself.
- *
+ * @param {"challenge.gone" | "challenge.locked"} text
  * @param {Api.Info} [info] the last one known
  */
-function howToContinue(info) {
-  return info?.challenge
-    ? [t("challenge.gone"), h(CommandLine, { command: info.challenge })]
-    : null;
+function howToContinue(text, info) {
+  return info?.challenge ? [t(text), h(CommandLine, { command: info.challenge })] : null;
 }
 
 /** @param {{ name?: keyof VIEWS, params: ViewProps["params"], connection: Connection }} props */
@@ -82,11 +79,15 @@ function Content({ name, params, connection: { phase, info, state } }) {
   const [crash] = useErrorBoundary((error) => reportError(error));
   if (crash) return h(Empty, { icon: "warning", title: t("failed") }, t("reload"));
   if (phase === "unauthorized")
-    return h(Empty, { icon: "lock", title: t("locked") }, howToContinue(info) ?? t("lockedAdvice"));
+    return h(
+      Empty,
+      { icon: "lock", title: t("locked") },
+      howToContinue("challenge.locked", info) ?? t("lockedAdvice"),
+    );
   if (!info || !state)
     return h(Empty, { icon: "clock", title: t("status.connecting") }, t("retrying"));
   if (!name) return h(Empty, { icon: "search", title: t("noView") }, t("noViewAdvice"));
-  // After a restore, the same revision may mean other data.
-  const key = name === "registry" || name === "ripple" ? state.epoch : name;
+  // After a restore, the same revision may mean other data. The next challenge is another cluster.
+  const key = name === "registry" || name === "ripple" ? state.epoch : `${name} ${info.challenge}`;
   return h(VIEWS[name], { key, params, info, state });
 }

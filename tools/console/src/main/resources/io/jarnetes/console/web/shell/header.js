@@ -12,9 +12,13 @@ import { Findings } from "./findings.js";
 
 const VIEW_NAMES = /** @type {const} */ (["challenge", "registry", "ripple", "raft", "lessons"]);
 
-/** @param {Connection} connection */
+/**
+ * There are none before the server has answered, so that no tab moves under the pointer.
+ *
+ * @param {Connection} connection
+ */
 export function viewNames({ info }) {
-  return VIEW_NAMES.filter((name) => name !== "challenge" || info?.challenge);
+  return info ? VIEW_NAMES.filter((name) => name !== "challenge" || info.challenge) : [];
 }
 
 /** @param {{ view: string, connection: Connection }} props */

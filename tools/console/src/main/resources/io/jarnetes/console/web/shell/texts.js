@@ -31,8 +31,8 @@ export default /** @satisfies {Texts} */ ({
   "findings.unknown": ["The cluster couldn't be examined:", "無法檢查叢集："],
   locked: ["This console is locked", "主控台已鎖定"],
   lockedAdvice: [
-    "Open the address that Jarnetes printed when it started, with its token.",
-    "請開啟 Jarnetes 啟動時印出的完整網址（包含 token）。",
+    "Open the address that Jarnetes printed when it started, with its token. For a control plane or a challenge, it is also in the file console.url in the data directory.",
+    "請開啟 Jarnetes 啟動時印出的完整網址（包含 token）。Control plane 或挑戰的網址也在資料目錄的 console.url 檔案裡。",
   ],
   noView: ["There is no such view", "沒有這個頁面"],
   noViewAdvice: ["Choose one at the top.", "請從上方選擇一個頁面。"],

@@ -73,7 +73,9 @@ export function CommandButton({ command = "", disabled, primary, onClick, childr
 
 /** @param {{ command: string }} props */
 export function CommandLine({ command }) {
-  return h("div", { class: "command" }, h("code", null, command), h(CopyButton, { text: command }));
+  // A browser would also wrap after a hyphen, in the middle of a flag.
+  const words = command.split(/(\s+)/).map((part, at) => (at % 2 ? part : h("span", null, part)));
+  return h("div", { class: "command" }, h("code", null, words), h(CopyButton, { text: command }));
 }
 
 /** @param {{ text: string, label?: string, icon?: import("./icon.js").IconName }} props */

@@ -5,6 +5,7 @@ import { Notice } from "../ui/states.js";
 import { useValuePane } from "./value-pane.js";
 
 const TAGS = { "+": "ins", "-": "del", " ": "span" };
+const LAST_APPLIED = /^ *kubectl\.kubernetes\.io\/last-applied-configuration:/;
 
 /** @param {{ params: Params, readOnly: boolean }} props */
 export function Difference({ params, readOnly }) {
@@ -16,15 +17,26 @@ export function Difference({ params, readOnly }) {
   });
 }
 
+/**
+ * kubectl's annotation repeats the whole object in one line, so its value starts folded.
+ *
+ * @param {Api.Diff["lines"]} lines
+ */
+function rowsOf(lines) {
+  let foldedBelow = Infinity;
+  return lines.map(({ op, text }) => {
+    const indent = text.search(/\S/);
+    if (indent <= foldedBelow) foldedBelow = LAST_APPLIED.test(text) ? indent : Infinity;
+    if (op === "@") return h("hr", null);
+    const line = `${op} ${text}`;
+    const folds = foldedBelow < Infinity && text.includes("{");
+    return h(TAGS[op], null, folds ? h("details", null, h("summary", null, line)) : line);
+  });
+}
+
 /** @param {{ diff: Api.Diff }} props */
 function Lines({ diff: { from, to, lines } }) {
-  const rows = useMemo(
-    () =>
-      lines.map(({ op, text }) =>
-        op === "@" ? h("hr", null) : h(TAGS[op], null, `${op} ${text}`),
-      ),
-    [lines],
-  );
+  const rows = useMemo(() => rowsOf(lines), [lines]);
   return h(
     Fragment,
     null,
