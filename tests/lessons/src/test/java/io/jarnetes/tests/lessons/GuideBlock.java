@@ -16,7 +16,7 @@ record GuideBlock(String fence, String text) {
 
     private static final Pattern BLOCK =
             Pattern.compile("(?ms)^([ >]*(```++|~~~)\\V*)\\R(.*?)^[ >]*\\2");
-    private static final Pattern FILE_NAME = Pattern.compile("\\A# (\\S+)\\R");
+    private static final Pattern FILE_NAME = Pattern.compile("\\A(?:#|//) (\\S+)\\R");
 
     static List<GuideBlock> of(Guide guide) throws IOException {
         return BLOCK.matcher(Files.readString(guide.file()))
@@ -30,14 +30,14 @@ record GuideBlock(String fence, String text) {
     }
 
     /**
-     * A YAML file that the reader saves has its name in a comment on the first line, and a Markdown
-     * file after the language.
+     * A YAML or Java file that the reader saves has its name in a comment on the first line, and a
+     * Markdown file after the language.
      */
     Optional<String> fileName() {
         if (fence.matches("`+markdown \\S+")) {
             return Optional.of(fence.substring(fence.indexOf(' ') + 1));
         }
-        return is("yaml")
+        return is("yaml") || is("java")
                 ? FILE_NAME.matcher(text).results().map(name -> name.group(1)).findFirst()
                 : Optional.empty();
     }

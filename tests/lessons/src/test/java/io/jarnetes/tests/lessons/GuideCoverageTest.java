@@ -24,6 +24,8 @@ class GuideCoverageTest {
                     Guide.INSTALL,
                     Guide.CHALLENGES,
                     Guide.WRITING_CHALLENGES,
+                    Guide.COURSES,
+                    Guide.EMBEDDING,
                     Guide.FAULTS,
                     Guide.BACKUPS,
                     Guide.MEMBERS,
@@ -89,10 +91,6 @@ class GuideCoverageTest {
                         .filter(typed::contains)
                         .isPresent());
         blocks.removeIf(block -> TESTED_ELSEWHERE.containsKey(block.text().strip()));
-        if (guide.equals(Guide.README)) {
-            // ReadmeTest compiles and runs the first Java block.
-            blocks.stream().filter(block -> block.is("java")).findFirst().ifPresent(blocks::remove);
-        }
         return blocks;
     }
 }

@@ -112,7 +112,8 @@ final class UserProjects {
         Path project = withPom(blocks(GUIDE, "xml").getFirst());
         Path sources = Files.createDirectories(project.resolve("src/test/java"));
         Files.writeString(
-                sources.resolve("OperatorTest.java"), blocks("README.md", "java").getFirst());
+                sources.resolve("OperatorTest.java"),
+                blocks("docs/guide/java-tests.md", "java").getFirst());
         return project;
     }
 

@@ -23,6 +23,8 @@ public record Guide(Path file) {
     public static final Guide STATIC_PODS = new Guide(Checkout.path("docs/guide/static-pods.md"));
     public static final Guide MEMBERS = new Guide(Checkout.path("docs/guide/members.md"));
     public static final Guide CHALLENGES = new Guide(Checkout.path("docs/guide/challenges.md"));
+    public static final Guide COURSES = new Guide(Checkout.path("docs/guide/courses.md"));
+    public static final Guide EMBEDDING = new Guide(Checkout.path("docs/guide/embedding.md"));
     public static final Guide FAULTS = new Guide(Checkout.path("docs/guide/faults.md"));
     public static final Guide BACKUPS = new Guide(Checkout.path("docs/guide/backups.md"));
     public static final Guide TROUBLESHOOTING =

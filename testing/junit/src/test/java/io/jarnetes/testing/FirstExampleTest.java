@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
-/** Compiles and runs the example of README.md exactly as it is printed there. */
+/** Compiles and runs the first example of the guide exactly as it is printed there. */
 @Tag("e2e")
-class ReadmeTest {
+class FirstExampleTest {
 
     private static final Pattern EXAMPLE =
             Pattern.compile("```java\n(.*?class (\\w+).*?)```", Pattern.DOTALL);
@@ -30,7 +30,8 @@ class ReadmeTest {
 
     @Test
     void theExamplePasses() throws IOException, ClassNotFoundException {
-        Matcher example = EXAMPLE.matcher(Files.readString(Path.of("../../README.md")));
+        Matcher example =
+                EXAMPLE.matcher(Files.readString(Path.of("../../docs/guide/java-tests.md")));
         assertThat(example.find()).isTrue();
         String name = example.group(2);
         Path source = Files.writeString(dir.resolve(name + ".java"), example.group(1));
