@@ -164,10 +164,12 @@ public final class Attempt {
 
     /** The next built-in challenge that hasn't been solved here; none after a teacher's. */
     public Optional<String> next() {
+        if (!source().isEmpty()) {
+            return Optional.empty();
+        }
         List<String> names = new ArrayList<>(Catalog.names());
         Collections.rotate(names, -names.indexOf(name()) - 1);
         return names.stream()
-                .filter(name -> source().isEmpty())
                 .filter(name ->
                         Stream.concat(all(dir).stream(), all(dir.resolveSibling(name)).stream())
                                 .filter(each -> each.nameOrFolder().equals(name))

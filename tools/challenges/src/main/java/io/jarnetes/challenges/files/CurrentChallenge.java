@@ -2,11 +2,13 @@ package io.jarnetes.challenges.files;
 
 import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.PrivateFile;
+import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.cluster.manifests.Manifests;
 import io.jarnetes.cluster.text.ShellSyntax;
 import io.jarnetes.cluster.up.EnvFile;
 import io.jarnetes.os.Platform;
 import io.jarnetes.os.UserShell;
+import io.jarnetes.text.Shell;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,11 +31,23 @@ import java.util.stream.Stream;
  */
 public record CurrentChallenge(Path root) {
 
-    /** Names the root. */
-    public static final String VARIABLE = "JARNETES_CHALLENGES_DIR";
+    /** A copy of ETCDCTL_ENDPOINTS, which shows whether the user has changed that variable. */
+    private static final String FIRST_ENDPOINTS = "JARNETES_FIRST_ENDPOINTS";
+
+    /** Has the root while the PATH is set. */
+    private static final String ROOT = "JARNETES_ROOT";
 
     /** Beside the link, so that {@code jarnetes} is still found after a start that has failed. */
-    private static final Path PROGRAMS = Path.of(".bin");
+    private static final Path PROGRAMS = Path.of(".jarnetes-bin");
+
+    /** Keeps a moved or copied file from leading to the old folder. Bash and zsh know its path. */
+    private static final String REFUSE_COPY =
+            """
+            case ${BASH_SOURCE:-$0} in *jarnetes.env)
+              [ "${BASH_SOURCE:-$0}" -ef %s ] ||
+                { echo 'This file was written for another folder. Run "jarnetes challenge start" first.' >&2; return 1; }
+            esac
+            """;
 
     private static final Pattern THROUGH_LINK =
             Pattern.compile(
@@ -77,22 +91,40 @@ public record CurrentChallenge(Path root) {
      * @throws IOException also if the disk has no links
      */
     public void moveTo(Path dir, Launchers launchers) throws IOException {
+        if (Files.exists(root.resolve(Remembered.FILE))) {
+            throw new IOException(root + " is the data directory of another cluster");
+        }
+        if (Files.exists(link()) && link().toRealPath().endsWith(Manifests.LINK)) {
+            throw new IOException(link() + " is a copy instead of a link; move it away");
+        }
         if (!leadsTo(dir)) {
             Platform.current().linkToSibling(link(), dir);
         }
         // The root, the jar or Java may have moved since the last start.
         launchers.write(root.resolve(PROGRAMS), ChallengeFiles.PROGRAMS);
-        PrivateFile.write(DataDirectory.envFile(root), script(UserShell.SH));
+    }
+
+    /** Writes the root's {@code jarnetes.env}. Call it when the current challenge runs. */
+    public void writeScript() throws IOException {
+        Path file = DataDirectory.envFile(root);
+        PrivateFile.write(
+                file, REFUSE_COPY.formatted(Shell.quoted(file.toString())) + script(UserShell.SH));
     }
 
     /** The lines that make a shell follow the link. */
     public String script(UserShell shell) {
         Map<String, String> variables = new LinkedHashMap<>(EnvFile.withoutEndpoints(link()));
-        variables.put(VARIABLE, root.toString());
+        variables.put(ROOT, root.toString());
+        endpoints(link())
+                .ifPresent(urls -> {
+                    variables.put(EnvFile.ENDPOINTS, urls);
+                    variables.put(FIRST_ENDPOINTS, urls);
+                });
         ShellSyntax syntax = new ShellSyntax(shell);
-        return syntax.exports(variables)
-                + syntax.unset(EnvFile.ENDPOINTS)
-                + ChallengePolicy.shellLines(shell, VARIABLE, PROGRAMS);
+        return syntax.unset(EnvFile.ENDPOINTS)
+                + syntax.exports(variables)
+                + ChallengePolicy.shellLines(shell, ROOT, PROGRAMS)
+                + syntax.unset(ROOT);
     }
 
     /**
@@ -113,23 +145,30 @@ public record CurrentChallenge(Path root) {
         }
     }
 
-    /** Adds etcd's endpoints for a shell that follows the link, unless the user has set them. */
+    /** Updates etcd's endpoints for a shell that follows the link, unless the user has set them. */
     public static Map<String, String> withEndpoints(Map<String, String> env) {
         String named = env.getOrDefault(DataDirectory.VARIABLE, "");
-        if (!named.endsWith(Manifests.LINK) || env.containsKey(EnvFile.ENDPOINTS)) {
+        String given = env.get(EnvFile.ENDPOINTS);
+        if (!named.endsWith(Manifests.LINK)
+                || (given != null && !given.equals(env.get(FIRST_ENDPOINTS)))) {
             return env;
         }
         Map<String, String> all = new HashMap<>(env);
-        try {
-            Path dir = Path.of(named);
-            String text = Files.readString(DataDirectory.envFile(dir));
-            all.put(
-                    EnvFile.ENDPOINTS,
-                    EnvFile.variables(text, dir).getOrDefault(EnvFile.ENDPOINTS, ""));
-        } catch (IOException | InvalidPathException e) {
-            // The challenge is stopped. Its certificates open no other cluster at the usual
-            // address.
-        }
+        endpoints(Path.of(named))
+                .ifPresent(urls -> {
+                    all.put(EnvFile.ENDPOINTS, urls);
+                    all.put(FIRST_ENDPOINTS, urls);
+                });
         return all;
+    }
+
+    /** Empty if the challenge is stopped. Its certificates then open no other cluster either. */
+    private static Optional<String> endpoints(Path dir) {
+        try {
+            String text = Files.readString(DataDirectory.envFile(dir));
+            return Optional.ofNullable(EnvFile.variables(text, dir).get(EnvFile.ENDPOINTS));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.jarnetes.challenges.running;
 
 import io.jarnetes.challenges.Attempt;
 import io.jarnetes.challenges.Challenge;
+import io.jarnetes.challenges.files.CurrentChallenge;
 import io.jarnetes.challenges.goals.Outcome;
 import io.jarnetes.cluster.directory.Prompt;
 import io.jarnetes.cluster.text.CommandName;
@@ -82,11 +83,17 @@ public final class ChallengeView implements Feature {
         answer.put("goals", all.stream().map(goal -> goal.in(language)).toList());
         if (!all.isEmpty() && all.stream().allMatch(Outcome::met)) {
             answer.put("explanation", PageTree.ofForeign(challenge.solution().in(language)));
-            // A connected shell has the launcher on its PATH.
-            attempt.next()
-                    .ifPresent(next -> answer.put("next", "jarnetes challenge start " + next));
+            attempt.next().ifPresent(next -> answer.put("next", commandsFor(next)));
         }
         return answer;
+    }
+
+    /** For a connected shell, which has the launcher on its PATH. */
+    private String commandsFor(String next) {
+        boolean stopsByItself = CurrentChallenge.at(attempt.dir()).isPresent();
+        return (stopsByItself ? "" : "jarnetes challenge stop\n")
+                + "jarnetes challenge start "
+                + next;
     }
 
     /**

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class Attempts {
 
     private static final String ROOT = "jarnetes-challenges";
+    private static final String ROOT_VARIABLE = "JARNETES_CHALLENGES_DIR";
 
     private final @Nullable Path given;
     private final @Nullable Path connected;
@@ -44,10 +45,15 @@ public final class Attempts {
                         ? workplace
                         : here.resolve(CurrentChallenge.resolved(named)).normalize();
         Path held = ChallengeFiles.isChallenge(dir) ? dir : null;
-        String chosen = env.getOrDefault(CurrentChallenge.VARIABLE, "");
+        String chosen = env.getOrDefault(ROOT_VARIABLE, "");
+        Path variable = here.resolve(named).normalize();
         if (chosen.isEmpty()) {
             this.root =
-                    rootAbove(held).or(() -> rootAbove(workplace)).orElse(workplace.resolve(ROOT));
+                    Optional.ofNullable(variable.getParent())
+                            .filter(above -> new CurrentChallenge(above).link().equals(variable))
+                            .or(() -> rootAbove(held))
+                            .or(() -> rootAbove(workplace))
+                            .orElse(workplace.resolve(ROOT));
             this.searched = List.of(root, workplace.resolve(ROOT));
             this.connected = held;
         } else {
@@ -56,7 +62,7 @@ public final class Attempts {
             // A loop over students' folders mustn't report or reset the teacher's own work.
             this.connected = rootAbove(held).isEmpty() || dir.startsWith(root) ? held : null;
         }
-        this.follows = here.resolve(named).normalize().equals(shared().link());
+        this.follows = variable.equals(shared().link());
     }
 
     CurrentChallenge shared() {

@@ -53,6 +53,7 @@ public record Student(
             screen.say("Starting %s ...\n", "正在啟動 %s……\n", original.folder().name());
         }
         new Session(dir, invocation).open(original, ephemeral, anew, () -> takeOver(dir));
+        CurrentChallenge.at(dir).ifPresent(this::writeSharedScript);
         Attempt attempt = Attempt.current(dir).orElseThrow();
         printTask(attempt);
         if (continues) {
@@ -105,9 +106,9 @@ public record Student(
     }
 
     /**
-     * Makes a challenge the current one, unless that one keeps running. It is stopped only for a
-     * shell that follows it, so that scripts can run several, and in a lab, which has ports for
-     * one.
+     * Moves the link to this challenge. If the current one runs, a shell that follows the link
+     * stops it first, and so does a lab, which has ports for only one. Any other shell leaves it
+     * running and current, so that scripts can run several.
      */
     private void takeOver(Path dir) {
         CurrentChallenge shared = attempts.shared();
@@ -127,9 +128,21 @@ public record Student(
                 shared.moveTo(dir, launchers);
             }
         } catch (IOException e) {
-            screen.say(
-                    "A shell can't follow you from one challenge to the next here: %s",
-                    "在這裡，shell 無法跟著你切換挑戰：%s", Sentence.of(e));
+            printNotFollowing(e);
+        }
+    }
+
+    private void printNotFollowing(IOException cause) {
+        screen.say(
+                "A shell can't follow you from one challenge to the next here: %s",
+                "在這裡，shell 無法跟著你切換挑戰：%s", Sentence.of(cause));
+    }
+
+    private void writeSharedScript(CurrentChallenge shared) {
+        try {
+            shared.writeScript();
+        } catch (IOException e) {
+            printNotFollowing(e);
         }
     }
 

@@ -111,7 +111,7 @@ class ChallengeViewTest {
             JsonNode solved = get(console, "challenge/goals");
             assertThat(solved.path("explanation")).isNotEmpty();
             assertThat(solved.path("next").asString())
-                    .isEqualTo("jarnetes challenge start first-day");
+                    .isEqualTo("jarnetes challenge stop\njarnetes challenge start first-day");
         }
     }
 

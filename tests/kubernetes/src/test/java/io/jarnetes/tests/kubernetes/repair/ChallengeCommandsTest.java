@@ -183,6 +183,12 @@ class ChallengeCommandsTest {
                 .doesNotContain("ANOTHER");
         assertThat(type("cat jarnetes-challenges/big/console.url")).isEqualTo(address);
 
+        assertThat(
+                        type(
+                                "mkdir copy; cp %s copy; . copy/jarnetes.env 2>&1 || true"
+                                        .formatted(SHARED)))
+                .contains("another folder");
+
         // A shell that doesn't follow runs challenges side by side, as scripts expect.
         assertThat(type("challenge start ./beside --ephemeral-ports"))
                 .contains("beside/jarnetes.env", "big is still running");

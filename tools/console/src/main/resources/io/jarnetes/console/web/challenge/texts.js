@@ -35,8 +35,8 @@ export default /** @satisfies {Texts} */ ({
     "無法讀取 etcd，這是最後已知的狀態。",
   ],
   "challenge.gone": [
-    "The challenge isn't running. This page waits for the next one. To continue this one, type:",
-    "挑戰沒有在執行。這個頁面會等候下一個挑戰。若要繼續這個挑戰，請輸入：",
+    "The challenge isn't running. Start the next one, or continue this one with:",
+    "挑戰沒有在執行。請開始下一個挑戰，或用這個指令繼續：",
   ],
   "challenge.locked": [
     "The challenge's console has a new address. This command prints it:",

@@ -19,12 +19,15 @@ export function useSearchKeys(list, words, shown) {
     first.focus();
     if (pressed === "Enter" && words) first.click();
   }, [pressed, upToDate]);
-  /** @param {KeyboardEvent} event */
-  return (event) => {
-    // An input method for Chinese uses both keys to choose a character.
-    if (event.isComposing) return;
-    const moves = event.key === "ArrowDown" || event.key === "Enter";
-    if (moves) event.preventDefault();
-    setPressed(moves ? event.key : "");
+  return {
+    /** @param {KeyboardEvent} event */
+    onKeyDown(event) {
+      // An input method for Chinese uses both keys to choose a character.
+      if (event.isComposing) return;
+      const moves = event.key === "ArrowDown" || event.key === "Enter";
+      if (moves) event.preventDefault();
+      setPressed(moves ? event.key : "");
+    },
+    onBlur: () => setPressed(""),
   };
 }

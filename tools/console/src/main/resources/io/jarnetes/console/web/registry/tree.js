@@ -26,7 +26,7 @@ export function TreePanel({ params, state }) {
   /** @param {Event} event */
   const onInput = (event) => amend({ q: /** @type {HTMLInputElement} */ (event.target).value });
   const list = useRef(/** @type {HTMLDivElement | null} */ (null));
-  const onKeyDown = useSearchKeys(list, params.q, listing.result);
+  const keys = useSearchKeys(list, params.q, listing.result);
   return h(
     "section",
     { class: "panel tree", "aria-label": t("keys") },
@@ -41,7 +41,7 @@ export function TreePanel({ params, state }) {
         maxLength: 200,
         value: params.q ?? "",
         onInput,
-        onKeyDown,
+        ...keys,
       }),
     ),
     h(
