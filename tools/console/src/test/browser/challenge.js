@@ -19,7 +19,7 @@ goals:
 `,
   "task.md": `# Monday ${MARKUP}\n\n${MARKUP}\n\n[link](javascript:alert(1)) ![plan](https://a.invalid/x)`,
   "hints.md": `## 1\nFirst clue ${MARKUP}\n## 2\nSecond clue\n## 3\nThird clue`,
-  "solution.md": "The whole answer.\n```sh\njarnetes member start etcd-2\n```",
+  "solution.md": `The whole answer.\n\n    ${"wide ".repeat(40)}\n\n\`\`\`sh\njarnetes member start etcd-2\n\`\`\``,
 };
 
 /** @param {import("./support/workshop.js").Workshop} workshop */
@@ -32,33 +32,38 @@ export function challenge({ browser, tab }) {
     await tab.seeNo(".top a", "Challenge");
   });
 
-  scenario("A teacher's challenge is solved without a quorum, and the tab follows", async (openGuest) => {
-    const cluster = new Cluster();
-    try {
-      const guest = await openGuest(browser, await start(cluster));
-      await readTask(guest);
-      await findNoCure(guest);
-      const connect = await guest.copy(".connect button");
-      await cluster.shell(`${connect}; jarnetes member start etcd-2 etcd-3 kube-apiserver`);
-      await revealHints(guest, cluster);
-      await guest.see(".goals", "2 of 3 met");
-      await guest.seeNo(".solved");
-      await cluster.shell(
-        `${connect}; for try in $(seq 90); do kubectl create configmap ticket || kubectl get configmap ticket && break; sleep 1; done`,
-      );
-      await guest.see(".solved", "Solved");
-      await guest.see(".explanation", "The whole answer");
-      await cluster.shell("jarnetes challenge stop");
-      await guest.see(".trouble .command", "challenge start");
-      await guest.seeNo(".goal.met");
-      await cluster.shell(`${connect}; jarnetes challenge start first-day --ephemeral-ports`);
-      await guest.see(".task", "First day");
-      await guest.see("button", "Show hint 1 of 3");
-    } finally {
-      await cluster.shell("jarnetes challenge stop || true");
-      await cluster.stop();
-    }
-  });
+  scenario(
+    "A teacher's challenge is solved without a quorum, and the tab follows",
+    async (openGuest) => {
+      const cluster = new Cluster();
+      try {
+        const guest = await openGuest(browser, await start(cluster));
+        await readTask(guest);
+        await findNoCure(guest);
+        const connect = await guest.copy(".connect button");
+        await cluster.shell(`${connect}; jarnetes member start etcd-2 etcd-3 kube-apiserver`);
+        await revealHints(guest, cluster);
+        await guest.see(".goals", "2 of 3 met");
+        await guest.seeNo(".solved");
+        await cluster.shell(
+          `${connect}; for try in $(seq 90); do kubectl create configmap ticket || kubectl get configmap ticket && break; sleep 1; done`,
+        );
+        await guest.see(".solved", "Solved");
+        await guest.see(".explanation", "The whole answer");
+        const goals = guest.page.locator(".goals");
+        assert.ok(await goals.evaluate((panel) => panel.scrollWidth <= panel.clientWidth));
+        await cluster.shell("jarnetes challenge stop");
+        await guest.see(".trouble .command", "challenge start");
+        await guest.seeNo(".goal.met");
+        await cluster.shell(`${connect}; jarnetes challenge start first-day --ephemeral-ports`);
+        await guest.see(".task", "First day");
+        await guest.see("button", "Show hint 1 of 3");
+      } finally {
+        await cluster.shell("jarnetes challenge stop || true");
+        await cluster.stop();
+      }
+    },
+  );
 }
 
 /**

@@ -25,7 +25,9 @@ export class Cluster {
   address = "";
   /** Without the variables that would lead to the user's own cluster. */
   #env = Object.fromEntries(
-    Object.entries(process.env).filter(([name]) => !/^(ETCD|KUBECONFIG|JARNETES_(DATA|CHALLENGES))/.test(name)),
+    Object.entries(process.env).filter(
+      ([name]) => !/^(ETCD|KUBECONFIG|JARNETES_(DATA|CHALLENGES))/.test(name),
+    ),
   );
   #agent = new https.Agent();
   /** @type {(() => Promise<unknown>)[]} */

@@ -8,7 +8,10 @@ export default /** @satisfies {Texts} */ ({
   "challenge.unknown": ["Unknown", "未知"],
   "challenge.preparing": ["The challenge is being set up…", "正在準備挑戰…"],
   "challenge.solved": ["Solved!", "挑戰成功！"],
-  "challenge.next": ["For the next challenge, type in your shell:", "在 shell 輸入以下指令，開始下一個挑戰："],
+  "challenge.next": [
+    "For the next challenge, type in your shell:",
+    "在 shell 輸入以下指令，開始下一個挑戰：",
+  ],
   "challenge.compare": ["The cause, and one way to repair it", "原因，以及一種修法"],
   "challenge.hints": ["Hints", "提示"],
   "challenge.hint": ["Hint {number}", "提示 {number}"],

@@ -21,7 +21,9 @@ export function RegistryView(props) {
     h(
       "section",
       { class: "panel", "aria-label": t(params.key ? "value" : "usage") },
-      params.key ? h(KeyPanel, { ...props, key: params.key }) : h(UsagePanel, { detailed: Boolean(params.usage) }),
+      params.key
+        ? h(KeyPanel, { ...props, key: params.key })
+        : h(UsagePanel, { detailed: Boolean(params.usage) }),
     ),
   );
 }
