@@ -18,6 +18,11 @@ goals:
             - {user: "system:serviceaccount:finance:report", verbs: [get, list, watch], resource: pods, namespace: shop}
       # RBAC isn't the only way to allow a request.
       - cannot: {user: "system:serviceaccount:finance:report", verb: list, resource: secrets, namespace: shop}
+  - text: Other ServiceAccounts still can't list the shop's Pods.
+    zh-TW: 其他 ServiceAccount 仍然不能列出商店的 Pod。
+    checks:
+      - cannot: {user: "system:serviceaccount:finance:default", verb: list, resource: pods, namespace: shop}
+      - cannot: {user: "system:serviceaccount:shop:default", verb: list, resource: pods, namespace: shop}
   - text: The CronJob is still scheduled with its ServiceAccount, and the shop still runs.
     zh-TW: CronJob 仍然以原本的 ServiceAccount 照常排程，商店也還在執行。
     checks:
