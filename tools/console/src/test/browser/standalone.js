@@ -44,6 +44,7 @@ export function standalone(workshop) {
     await guest.click(".facts a");
     await guest.see(".write", "saved");
     await guest.visit("registry");
+    await guest.click("a", "What fills etcd");
     await guest.see("[aria-label=Types] a", "clusterroles");
     await guest.visit("raft");
     await guest.see(".empty", "A snapshot has no members");

@@ -60,12 +60,27 @@ export class Tab {
         `${new URL(request.url()).pathname} ${request.failure()?.errorText}`,
       ),
     );
+    this.#reloadAfterNetworkChanges();
     page.on("dialog", (dialog) => {
       this.problems.push(dialog.message());
       return dialog.dismiss();
     });
     page.on("console", (message) => {
       if (/Content Security|Trusted/i.test(message.text())) this.problems.push(message.text());
+    });
+  }
+
+  /** Other tests' containers make Chromium abort requests, and the page reloads only once. */
+  #reloadAfterNetworkChanges() {
+    let changed = false;
+    this.page.on("requestfailed", (request) => {
+      changed ||= request.failure()?.errorText === "net::ERR_NETWORK_CHANGED";
+    });
+    this.page.on("console", (message) => {
+      if (!changed || !message.text().includes("dynamically imported module")) return;
+      changed = false;
+      // The page's own reload may interrupt this one.
+      this.page.reload().catch(() => {});
     });
   }
 

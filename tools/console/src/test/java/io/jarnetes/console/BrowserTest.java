@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.jarnetes.tests.support.Tools;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -47,6 +48,8 @@ class BrowserTest {
                         .run(NODE);
         System.out.println(node.output());
         assertThat(report).as(node.output()).isNotEmptyFile();
+        // Playwright's errors have colours, whose escape character XML forbids.
+        Files.writeString(report, Files.readString(report).replace("\u001b", ""));
         NodeList cases =
                 DocumentBuilderFactory.newInstance()
                         .newDocumentBuilder()
