@@ -172,7 +172,7 @@ class ChallengeCommandTest {
         connect(current.link());
 
         assertThat(run("hint", "mine").output()).doesNotContain("ANOTHER");
-        assertThat(run("hint", "earlier").output()).contains("ANOTHER", "earlier/jarnetes.env");
+        assertThat(run("hint", "earlier").output()).contains("ANOTHER", "challenge start earlier");
         assertThat(run("list", "-o", "json").output()).doesNotContain(".current");
         assertThat(run("stop", "--data-dir=" + current.link()).output()).contains("start mine`");
         assertThat(CurrentChallenge.resolved(current.link() + "-old")).endsWith(".current-old");

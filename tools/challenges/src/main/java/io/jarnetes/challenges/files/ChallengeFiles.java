@@ -198,6 +198,11 @@ public final class ChallengeFiles {
     /** Enters only what can't be deleted as it is, and so follows neither links nor junctions. */
     private static void deleteIn(Path folder, Set<Path> kept) throws IOException {
         for (Path entry : list(folder)) {
+            // Java can't start in a deleted folder, so the shell's is only emptied.
+            if (!kept.contains(entry) && isCurrentFolder(entry)) {
+                deleteIn(entry, kept);
+                continue;
+            }
             try {
                 if (!kept.contains(entry) || Files.isSymbolicLink(entry)) {
                     delete(entry);
@@ -234,6 +239,14 @@ public final class ChallengeFiles {
             Folders.delete(emptyFolder);
         } catch (FileSystemException e) {
             // Windows keeps a shell's current folder.
+        }
+    }
+
+    private static boolean isCurrentFolder(Path entry) {
+        try {
+            return isPlainFolder(entry) && Files.isSameFile(entry, Path.of("").toAbsolutePath());
+        } catch (IOException e) {
+            return false;
         }
     }
 

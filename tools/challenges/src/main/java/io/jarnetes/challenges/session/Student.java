@@ -329,9 +329,14 @@ public record Student(
     /** Hints and solutions have commands that would damage a real cluster. */
     private void warnUnlessConnected(Attempt attempt) {
         if (!isConnected(attempt)) {
+            boolean moves =
+                    attempts.follows()
+                            && attempts.shared().root().equals(attempt.dir().getParent())
+                            && CurrentChallenge.at(attempt.dir()).isEmpty();
+            String line = moves ? command("start", attempt) : connectLine(attempt);
             screen.say(
                     "Commands in this shell may change ANOTHER cluster. Connect it first:\n\n  %s\n",
-                    "在這個 shell 執行的指令可能會改到「別的」cluster。請先連接：\n\n  %s\n", connectLine(attempt));
+                    "在這個 shell 執行的指令可能會改到「別的」cluster。請先連接：\n\n  %s\n", line);
         }
     }
 

@@ -119,7 +119,7 @@ class ChallengeCommandsTest {
         assertThat(type("challenge check --wait=5m -o json")).contains("\"solved\" : true");
 
         write("challenge.yaml", DEFINITION.formatted("put: {key: /b, value: new}"));
-        type(CONNECTED + "jarnetes challenge reset");
+        type(CONNECTED + "cd $JARNETES_DATA_DIR/manifests; jarnetes challenge reset; ls etcd.yaml");
         assertThat(type(RECONNECTED + "etcdctl get /a /c")).endsWith("/a\nb\n/b\nnew\n");
         assertThat(type("cat " + DIR + "/pki/ca.crt")).isNotEqualTo(ca);
         assertThat(type("challenge list")).containsPattern("mine .* solved,running");
