@@ -25,7 +25,8 @@ class JavaGuideTest {
                 }
             }
         }
-        assertThat(UserProjects.blocks(UserProjects.GUIDE, "(?:java|properties)"))
+        // The first snippet is a whole test, which FirstExampleTest runs.
+        assertThat(UserProjects.blocks(UserProjects.GUIDE, "(?:java|properties)").stream().skip(1))
                 .isNotEmpty()
                 .allMatch(snippet -> sources.indexOf(withoutSpaces(snippet)) >= 0);
     }

@@ -111,9 +111,7 @@ final class UserProjects {
     Path first() throws IOException {
         Path project = withPom(blocks(GUIDE, "xml").getFirst());
         Path sources = Files.createDirectories(project.resolve("src/test/java"));
-        Files.writeString(
-                sources.resolve("OperatorTest.java"),
-                blocks("docs/guide/java-tests.md", "java").getFirst());
+        Files.writeString(sources.resolve("OperatorTest.java"), blocks(GUIDE, "java").getFirst());
         return project;
     }
 
