@@ -70,17 +70,17 @@ export class Tab {
     });
   }
 
-  /** Other tests' containers make Chromium abort requests, and the page reloads only once. */
+  /** Other tests' containers make Chromium abort requests, even that for the script that reloads. */
   #reloadAfterNetworkChanges() {
-    let changed = false;
-    this.page.on("requestfailed", (request) => {
-      changed ||= request.failure()?.errorText === "net::ERR_NETWORK_CHANGED";
-    });
-    this.page.on("console", (message) => {
-      if (!changed || !message.text().includes("dynamically imported module")) return;
-      changed = false;
-      // The page's own reload may interrupt this one.
-      this.page.reload().catch(() => {});
+    let waiting = false;
+    this.page.on("requestfailed", async (request) => {
+      const aborted = request.failure()?.errorText === "net::ERR_NETWORK_CHANGED";
+      if (waiting || !aborted || !["script", "stylesheet"].includes(request.resourceType())) return;
+      waiting = true;
+      // The page's own reload, or the end of the test, may interrupt these steps.
+      await this.page.waitForLoadState().catch(() => {});
+      waiting = false;
+      await this.page.reload().catch(() => {});
     });
   }
 
