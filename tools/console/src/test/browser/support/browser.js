@@ -70,7 +70,10 @@ export class Tab {
     });
   }
 
-  /** Other tests' containers make Chromium abort requests, even that for the script that reloads. */
+  /**
+   * Chromium aborts all requests when another test starts a container. The page can't always
+   * recover by itself, because main.js, which reloads it, may be among them.
+   */
   #reloadAfterNetworkChanges() {
     let waiting = false;
     this.page.on("requestfailed", async (request) => {

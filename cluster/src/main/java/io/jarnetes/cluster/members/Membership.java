@@ -127,8 +127,8 @@ final class Membership {
     }
 
     /**
-     * Marks all other members as removed. etcd's list may lack some, because a survivor with old
-     * data removes only the members that it knows.
+     * Marks all other members as removed. We can't wait for etcd to report their removal, because a
+     * survivor with old data may not know them all.
      */
     private void keepOnly(String name) {
         if (lines.members().size() > 1) {

@@ -70,7 +70,7 @@ public final class EnvFile {
         return text.toString();
     }
 
-    /** The variables that only the path of a data directory decides, if its etcd has TLS. */
+    /** All variables except etcd's endpoints, for a data directory whose etcd uses TLS. */
     public static Map<String, String> withoutEndpoints(Path dir) {
         PkiDirectory pki =
                 new PkiDirectory(dir.resolve("pki"), Clock.systemUTC(), new SecureRandom());
@@ -91,7 +91,7 @@ public final class EnvFile {
         return files;
     }
 
-    /** The variables that such a text sets. */
+    /** Reads the variables from the text of a {@code jarnetes.env}. */
     public static Map<String, String> variables(String text, Path dir) {
         Map<String, String> variables = new LinkedHashMap<>();
         EXPORT.matcher(text)

@@ -104,7 +104,7 @@ final class Windows implements Platform {
     }
 
     /**
-     * A symbolic link would need an administrator, so this is a junction, which Java can't make.
+     * Creates a junction, because symbolic links need an administrator. Java has no call for that.
      */
     @Override
     public void linkToSibling(Path link, Path directory) throws IOException {

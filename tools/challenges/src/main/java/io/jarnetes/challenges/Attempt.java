@@ -151,7 +151,8 @@ public final class Attempt {
     }
 
     /**
-     * The command that connects a shell, for the next challenges too if this is the current one.
+     * The command that connects a shell. For the current challenge, that shell also follows to the
+     * next ones.
      */
     public String connectLine(CommandName name) {
         Path folder =
@@ -183,7 +184,7 @@ public final class Attempt {
     }
 
     /**
-     * The time of the first start; that of the last one if an older version has made the record.
+     * The time of the first start. Older versions recorded only the last start, which then counts.
      */
     public Instant firstStarted() {
         return time(get(FIRST_STARTED)).orElse(started());

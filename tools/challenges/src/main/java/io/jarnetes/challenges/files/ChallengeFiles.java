@@ -198,7 +198,7 @@ public final class ChallengeFiles {
     /** Enters only what can't be deleted as it is, and so follows neither links nor junctions. */
     private static void deleteIn(Path folder, Set<Path> kept) throws IOException {
         for (Path entry : list(folder)) {
-            // Java can't start in a deleted folder, so the shell's is only emptied.
+            // Java can't start in a deleted folder, so keep the current folder and only empty it.
             if (!kept.contains(entry) && isCurrentFolder(entry)) {
                 deleteIn(entry, kept);
                 continue;

@@ -34,13 +34,16 @@ public record CurrentChallenge(Path root) {
     /** A copy of ETCDCTL_ENDPOINTS, which shows whether the user has changed that variable. */
     private static final String FIRST_ENDPOINTS = "JARNETES_FIRST_ENDPOINTS";
 
-    /** Has the root while the PATH is set. */
+    /** A temporary variable with the root, for the line that sets the PATH. */
     private static final String ROOT = "JARNETES_ROOT";
 
-    /** Beside the link, so that {@code jarnetes} is still found after a start that has failed. */
+    /** The launchers are outside the challenges, so that they stay on the PATH if a start fails. */
     private static final Path PROGRAMS = Path.of(".jarnetes-bin");
 
-    /** Keeps a moved or copied file from leading to the old folder. Bash and zsh know its path. */
+    /**
+     * A moved or copied script would connect the shell to the old folder, so it refuses to run.
+     * Only bash and zsh can check this.
+     */
     private static final String REFUSE_COPY =
             """
             case ${BASH_SOURCE:-$0} in *jarnetes.env)
@@ -162,7 +165,10 @@ public record CurrentChallenge(Path root) {
         return all;
     }
 
-    /** Empty if the challenge is stopped. Its certificates then open no other cluster either. */
+    /**
+     * Empty if the challenge is stopped. Outdated endpoints are harmless then, because no other
+     * cluster accepts its certificates.
+     */
     private static Optional<String> endpoints(Path dir) {
         try {
             String text = Files.readString(DataDirectory.envFile(dir));

@@ -156,7 +156,8 @@ public final class RunningChallenge implements Extension {
     }
 
     /**
-     * The file with the console's address that this challenge takes over; empty if it has its own.
+     * The file in which one challenge passes its console's address on to the next. Empty unless
+     * this is the current challenge.
      */
     public Optional<Path> sharedConsoleAddress() {
         return CurrentChallenge.at(dir)

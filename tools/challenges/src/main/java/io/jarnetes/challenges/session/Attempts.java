@@ -69,12 +69,12 @@ public final class Attempts {
         return new CurrentChallenge(root);
     }
 
-    /** Whether the shell is connected to whichever challenge is the current one. */
-    boolean follows() {
-        return follows;
+    /** Whether starting the challenge in this directory also moves the shell to it. */
+    boolean followsTo(Path dir) {
+        return follows && root.equals(dir.getParent());
     }
 
-    /** The challenge in whose directory the shell's current folder is. */
+    /** The challenge whose data directory contains the shell's current folder. */
     Optional<Attempt> aroundHere() {
         return nearby().filter(here::startsWith).findFirst().flatMap(Attempt::current);
     }

@@ -106,18 +106,19 @@ public record Student(
     }
 
     /**
-     * Moves the link to this challenge. If the current one runs, a shell that follows the link
-     * stops it first, and so does a lab, which has ports for only one. Any other shell leaves it
-     * running and current, so that scripts can run several.
+     * Makes this challenge the current one. If the previous one still runs, it is stopped for a
+     * shell that follows the link. It is also stopped under Docker, where only one challenge has
+     * ports. Otherwise it keeps running and stays current, so that scripts can run several
+     * challenges.
      */
     private void takeOver(Path dir) {
         CurrentChallenge shared = attempts.shared();
-        boolean inRoot = shared.root().equals(dir.getParent());
+        Optional<Path> previous = shared.dir();
         boolean inLab = ChallengeContainer.of(invocation.env()).isPresent();
-        boolean free = inRoot;
+        boolean free = shared.root().equals(dir.getParent());
         for (Attempt other : attempts.runningBeside(dir)) {
-            boolean isCurrent = shared.dir().equals(Optional.of(other.dir()));
-            if (inLab || (isCurrent && inRoot && attempts.follows())) {
+            boolean isCurrent = previous.equals(Optional.of(other.dir()));
+            if (inLab || (isCurrent && attempts.followsTo(dir))) {
                 stop(other);
             } else if (isCurrent) {
                 free = false;
@@ -164,7 +165,7 @@ public record Student(
         screen.markdown(challenge.task());
         screen.say("\nGoals:", "\n目標：");
         challenge.goals().texts().forEach(goal -> screen.line("  - " + goal.in(screen.language())));
-        if (attempts.follows() && isConnected(attempt)) {
+        if (isFollowed(attempt)) {
             screen.say(
                     "\nThis shell is connected. In another one, type:",
                     "\n這個 shell 已連接。在其他 shell 請輸入：");
@@ -242,7 +243,7 @@ public record Student(
         attempt.next()
                 .ifPresent(next -> {
                     screen.say("Next:", "下一個：");
-                    if (!attempts.follows() || !isConnected(attempt)) {
+                    if (!isFollowed(attempt)) {
                         screen.line("  " + command("stop", attempt));
                     }
                     screen.line("  " + screen.command("start", List.of(next)));
@@ -330,14 +331,20 @@ public record Student(
     private void warnUnlessConnected(Attempt attempt) {
         if (!isConnected(attempt)) {
             boolean moves =
-                    attempts.follows()
-                            && attempts.shared().root().equals(attempt.dir().getParent())
+                    attempts.followsTo(attempt.dir())
                             && CurrentChallenge.at(attempt.dir()).isEmpty();
             String line = moves ? command("start", attempt) : connectLine(attempt);
             screen.say(
                     "Commands in this shell may change ANOTHER cluster. Connect it first:\n\n  %s\n",
                     "在這個 shell 執行的指令可能會改到「別的」cluster。請先連接：\n\n  %s\n", line);
         }
+    }
+
+    /**
+     * Whether the shell reaches this challenge through the link, and so will reach the next one.
+     */
+    private boolean isFollowed(Attempt attempt) {
+        return attempts.followsTo(attempt.dir()) && isConnected(attempt);
     }
 
     private boolean isConnected(Attempt attempt) {

@@ -12,7 +12,7 @@ const SALVAGED_PARTS = /** @type {const} */ (["current", "history", "unknown"]);
 const EVERY_MILLIS = 2000;
 
 /**
- * The welcome with one bar, or in detail what fills etcd: the picture of `jarnetes registry du`.
+ * Shows a welcome with one bar. If `detailed`, it shows the charts of `jarnetes registry du`.
  *
  * @param {{ detailed: boolean }} props
  */
