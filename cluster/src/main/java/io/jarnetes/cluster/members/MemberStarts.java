@@ -145,7 +145,7 @@ public final class MemberStarts implements Switches.NewMembers, AutoCloseable {
         if (!lines.isMember(name)) {
             membership.admit(name);
         }
-        components.add(lines.line(lines.slot(name).orElseThrow()));
+        addComponent(name);
     }
 
     /**
@@ -163,9 +163,13 @@ public final class MemberStarts implements Switches.NewMembers, AutoCloseable {
         if (lines.isMember(name)
                 || membership.admit(new Applicant(manifest, Manifests.memberFolder(dir, name)))) {
             retire(name);
-            components.add(lines.line(lines.slot(name).orElseThrow()));
+            addComponent(name);
             components.start(name);
         }
+    }
+
+    private void addComponent(String name) {
+        components.add(lines.line(lines.slot(name).orElseThrow()));
     }
 
     private boolean isRetired(String name) {

@@ -34,7 +34,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Matches etcd's members with the slots of {@link CommandLines}, and decides who may start. */
 final class Membership {
@@ -46,6 +45,7 @@ final class Membership {
     private final Policy policy;
     private final CommandLines lines;
     private final MemberUrls urls;
+    private final FreeNames freeNames;
     private final OneCluster oneCluster;
     private final Supplier<EtcdRoot> root;
     private final Consumer<String> notices;
@@ -78,6 +78,7 @@ final class Membership {
         this.policy = policy;
         this.lines = lines;
         this.urls = new MemberUrls(options, lines);
+        this.freeNames = new FreeNames(dir, lines, urls);
         this.oneCluster = new OneCluster(dir, policy, lines::members);
         EtcdRoot login = options.insecureEtcd() ? EtcdRoot.PASSWORD : EtcdRoot.CERTIFICATE;
         this.root = () -> authEnabled.getAsBoolean() ? login : EtcdRoot.NOT_NEEDED;
@@ -94,9 +95,9 @@ final class Membership {
         recordUnstarted(List.of());
         int before;
         do {
-            // An adopted folder may have a newer list, which names further members.
+            // A folder that gets a slot may have a newer list, which names further members.
             before = lines.members().size();
-            adoptFolders();
+            UnclaimedFolders.find(dir, lines, urls).forEach(this::assign);
         } while (lines.members().size() > before);
         InterruptedRemoval.finish(lines).ifPresent(this::markRemoved);
         survivor().flatMap(Survivor::find).ifPresent(this::keepOnly);
@@ -139,34 +140,6 @@ final class Membership {
             notices.accept(
                     name
                             + " starts as a cluster of one, so the others are no longer members; their folders stay as they are");
-        }
-    }
-
-    /** Gives slots to members that have joined without {@code up}, or whose slots were lost. */
-    private void adoptFolders() {
-        List<Path> folders = MemberFile.folders(dir);
-        if (folders.stream()
-                .allMatch(folder -> lines.isMember(String.valueOf(folder.getFileName())))) {
-            return;
-        }
-        List<MemberData> all =
-                folders.stream().flatMap(folder -> MemberData.read(folder).stream()).toList();
-        // A manifest may name another folder, and leave outdated data in the usual one.
-        List<MemberData> ours =
-                lines.members().stream()
-                        .flatMap(member -> MemberData.read(member.name(), member.folder()).stream())
-                        .toList();
-        // A removed member may still list itself, so trust only the current members' lists.
-        MemberList newest = MemberData.newestList(ours.isEmpty() ? all : ours);
-        for (MemberData data : all) {
-            if (!lines.isMember(data.name())
-                    && data.clusterId() == newest.clusterId()
-                    && (!ours.isEmpty() || lines.slot(data.name()).isEmpty())) {
-                newest.withId(data.memberId())
-                        .filter(member -> !member.started() || member.name().equals(data.name()))
-                        .filter(member -> urls.peerPort(member) != 0)
-                        .ifPresent(member -> assign(data.name(), member));
-            }
         }
     }
 
@@ -265,26 +238,11 @@ final class Membership {
     private List<Advice> adviceForUnstarted() {
         List<Advice> all = new ArrayList<>();
         for (Member member : unstarted()) {
-            freeNames().stream()
-                    .filter(name -> all.stream().noneMatch(other -> other.name().equals(name)))
-                    .min(
-                            Comparator.comparing((String name) -> !hasPortOf(member, name))
-                                    .thenComparing(name -> Files.exists(dir.resolve(name))))
+            freeNames
+                    .nameFor(member, all.stream().map(Advice::name).toList())
                     .ifPresent(name -> all.add(advice().unstarted(name, member)));
         }
         return all;
-    }
-
-    private List<String> freeNames() {
-        return IntStream.iterate(1, number -> number + 1)
-                .mapToObj(MemberSlot::nameOf)
-                .takeWhile(MemberSlot::isName)
-                .filter(name -> !lines.isMember(name))
-                .toList();
-    }
-
-    private boolean hasPortOf(Member member, String name) {
-        return urls.peerPortsOf(name).contains(urls.peerPort(member));
     }
 
     /** Advice for a user who tries to start an added member under a name other than etcd-N. */
@@ -320,8 +278,8 @@ final class Membership {
         requireRoom();
         Path folder = Manifests.memberFolder(dir, name);
         Member member =
-                unstarted().stream()
-                        .min(Comparator.comparingInt(each -> rank(each, name)))
+                freeNames
+                        .memberFor(name, unstarted())
                         .orElseThrow(() -> refusal(advice().notAdded(name).clearing(folder)));
         if (MemberData.hasFiles(folder) || advice().obstacle(name, member).isPresent()) {
             throw refusal(advice().unstarted(name, member).clearing(folder));
@@ -360,14 +318,6 @@ final class Membership {
                     "`up` runs at most %d members of etcd; remove one with `etcdctl member remove ID`"
                             .formatted(UpOptions.MOST_MEMBERS));
         }
-    }
-
-    /** Lower is better: this name's peer port, then an unrelated port, then another name's port. */
-    private int rank(Member member, String name) {
-        if (hasPortOf(member, name)) {
-            return 0;
-        }
-        return freeNames().stream().anyMatch(other -> hasPortOf(member, other)) ? 2 : 1;
     }
 
     private void assign(String name, Member member) {
