@@ -14,12 +14,11 @@ import java.util.function.Consumer;
 final class Joins {
 
     private final MemberStarts starts;
-    private final Consumer<String> notices;
-    private List<String> reported = List.of();
+    private final Problems problems;
 
     Joins(MemberStarts starts, Consumer<String> notices) {
         this.starts = starts;
-        this.notices = notices;
+        this.problems = new Problems(notices);
     }
 
     /** Reports each obstacle once. Only the thread that polls the manifests calls this. */
@@ -34,7 +33,6 @@ final class Joins {
                                 .formatted(manifest.fileName(), e.getMessage()));
             }
         }
-        obstacles.stream().filter(text -> !reported.contains(text)).forEach(notices);
-        reported = obstacles;
+        problems.found(obstacles);
     }
 }

@@ -82,6 +82,7 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
     private final Consumer<String> notices;
     private final ReplacedData data;
     private final Joins joins;
+    private final Problems warnings;
     private final StopSignal signal = new StopSignal();
     private final AtomicLong polls = new AtomicLong();
     private final Map<String, Active> active = new ConcurrentHashMap<>();
@@ -94,7 +95,6 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
 
     private List<Manifest> files = List.of();
     private List<Manifest> reviewed = List.of();
-    private List<String> warnings = List.of();
     private long probedNanos;
     private boolean hasUnconfirmedEdits;
     private boolean followsEdits = true;
@@ -116,6 +116,7 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
         this.notices = notices;
         this.data = new ReplacedData(manifests.dir(), components);
         this.joins = new Joins(starts, this::notice);
+        this.warnings = new Problems(notices);
     }
 
     /**
@@ -234,16 +235,13 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
                 .name(name)
                 .daemon()
                 .start(() -> {
-                    String reported = "";
+                    Problems failures = new Problems(this::notice);
                     while (signal.pause(period)) {
                         try {
                             work.run();
-                            reported = "";
+                            failures.found(List.of());
                         } catch (RuntimeException e) {
-                            if (!Sentence.of(e).equals(reported)) {
-                                reported = Sentence.of(e);
-                                notice(name + ": " + reported);
-                            }
+                            failures.found(List.of(name + ": " + Sentence.of(e)));
                         }
                     }
                 });
@@ -261,11 +259,9 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
         Map<String, Manifest> chosen = Manifests.chosen(files);
         if (!files.equals(reviewed)) {
             reviewed = files;
-            List<String> now =
+            warnings.found(
                     new ManifestReview(manifests)
-                            .warnings(files, applied.keySet(), policy.explains());
-            now.stream().filter(text -> !warnings.contains(text)).forEach(notices);
-            warnings = now;
+                            .warnings(files, applied.keySet(), policy.explains()));
             chosen.values().stream()
                     .filter(each -> each.isValid() && !each.isComponent())
                     .forEach(this::activate);
