@@ -10,8 +10,10 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** The export lines that kubectl and etcdctl need. */
@@ -57,38 +59,42 @@ public final class EnvFile {
      */
     private static String exports(RunningCluster cluster, Function<Path, String> word) {
         StringBuilder text = new StringBuilder();
-        line(text, "KUBECONFIG", word.apply(cluster.pki().kubeconfig("admin")));
-        line(text, "ETCDCTL_API", Shell.quoted("3"));
-        line(text, ENDPOINTS, Shell.quoted(String.join(",", cluster.etcdEndpoints())));
-        if (!cluster.insecureEtcd()) {
-            etcdFiles(cluster.pki()).forEach((name, file) -> line(text, name, word.apply(file)));
-        }
-        line(text, UpVariables.DEFAULTS, Shell.quoted("true"));
+        values(cluster.pki(), !cluster.insecureEtcd(), cluster.etcdEndpoints(), Shell::quoted, word)
+                .forEach((name, value) -> line(text, name, value));
         if (cluster.policy().isManaged()) {
             line(text, DataDirectory.VARIABLE, word.apply(cluster.dataDir()));
         }
         return text.toString();
     }
 
-    /** All variables except etcd's endpoints, for a data directory whose etcd uses TLS. */
+    /** All variables except etcd's endpoints, for a managed data directory whose etcd uses TLS. */
     public static Map<String, String> withoutEndpoints(Path dir) {
         PkiDirectory pki =
                 new PkiDirectory(dir.resolve("pki"), Clock.systemUTC(), new SecureRandom());
-        Map<String, String> variables = new LinkedHashMap<>();
-        variables.put("KUBECONFIG", pki.kubeconfig("admin").toString());
-        variables.put("ETCDCTL_API", "3");
-        etcdFiles(pki).forEach((name, file) -> variables.put(name, file.toString()));
-        variables.put(UpVariables.DEFAULTS, "true");
+        Map<String, String> variables = values(pki, true, List.of(), text -> text, Path::toString);
+        variables.remove(ENDPOINTS);
         variables.put(DataDirectory.VARIABLE, dir.toString());
         return variables;
     }
 
-    private static Map<String, Path> etcdFiles(PkiDirectory pki) {
-        Map<String, Path> files = new LinkedHashMap<>();
-        files.put("ETCDCTL_CACERT", pki.certificate("etcd/ca"));
-        files.put("ETCDCTL_CERT", pki.certificate(EtcdAccess.CLIENT));
-        files.put("ETCDCTL_KEY", pki.key(EtcdAccess.CLIENT));
-        return files;
+    /** The variables of every control plane, with each text and file written by the caller. */
+    private static Map<String, String> values(
+            PkiDirectory pki,
+            boolean etcdUsesTls,
+            List<String> endpoints,
+            UnaryOperator<String> text,
+            Function<Path, String> file) {
+        Map<String, String> values = new LinkedHashMap<>();
+        values.put("KUBECONFIG", file.apply(pki.kubeconfig("admin")));
+        values.put("ETCDCTL_API", text.apply("3"));
+        values.put(ENDPOINTS, text.apply(String.join(",", endpoints)));
+        if (etcdUsesTls) {
+            values.put("ETCDCTL_CACERT", file.apply(pki.certificate("etcd/ca")));
+            values.put("ETCDCTL_CERT", file.apply(pki.certificate(EtcdAccess.CLIENT)));
+            values.put("ETCDCTL_KEY", file.apply(pki.key(EtcdAccess.CLIENT)));
+        }
+        values.put(UpVariables.DEFAULTS, text.apply("true"));
+        return values;
     }
 
     /** Reads the variables from the text of a {@code jarnetes.env}. */
