@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -152,6 +153,27 @@ public record Manifest(Path file, String text, ObjectNode pod, String error) {
         return Trees.text(pod, "metadata", "annotations", ORIGINAL);
     }
 
+    /** The data directory for which {@code up} wrote this original; empty in any other manifest. */
+    String root() {
+        return Trees.text(pod, Manifests.ROOT);
+    }
+
+    /** This manifest with each path through {@link Manifests#LINK} as a path below the root. */
+    Manifest withoutLink(String root) {
+        return text.contains(Manifests.LINK)
+                ? withPathsMoved(root.replaceFirst("[^/\\\\]+$", Manifests.LINK), root)
+                : this;
+    }
+
+    /** Rewrites the paths below one folder, in the flags and in the volumes. */
+    Manifest withPathsMoved(String from, String to) {
+        UnaryOperator<String> move = path -> below(from, path).map(rest -> to + rest).orElse(path);
+        ManifestEdit edit = new ManifestEdit(this);
+        edit.replaceAll(word ->
+                namesFile(word) ? withValue(word, move.apply(valueOf(word))) : move.apply(word));
+        return edit.result();
+    }
+
     /** The first word of the container's command; empty if there is no command. */
     public String program() {
         return container().at("/command/0").asString("");
@@ -222,6 +244,10 @@ public record Manifest(Path file, String text, ObjectNode pod, String error) {
 
     static String valueOf(String word) {
         return word.substring(word.indexOf('=') + 1);
+    }
+
+    static String withValue(String word, String value) {
+        return word.substring(0, word.indexOf('=') + 1) + value;
     }
 
     public static boolean namesFile(String word) {

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -143,7 +142,7 @@ public record ManifestWriter(Manifests manifests) {
             return manifest;
         }
         Manifest original = manifests.original(manifest);
-        String root = Trees.text(original.pod(), Manifests.ROOT);
+        String root = original.root();
         // If the original is lost, all differences count as the user's edits.
         Manifest base = root.isEmpty() ? usual : moved(original, root);
         Manifest theirs = moved(manifest, root);
@@ -176,15 +175,11 @@ public record ManifestWriter(Manifests manifests) {
         if (word.equals(old) || before.size() != after.size()) {
             return word.equals(old) ? now : word;
         }
-        return withValue(
+        return Manifest.withValue(
                 word,
                 Stream.of(Manifest.valueOf(word).split(",", -1))
                         .map(item -> before.contains(item) ? after.get(before.indexOf(item)) : item)
                         .collect(Collectors.joining(",")));
-    }
-
-    private static String withValue(String word, String value) {
-        return word.substring(0, word.indexOf('=') + 1) + value;
     }
 
     /**
@@ -192,14 +187,7 @@ public record ManifestWriter(Manifests manifests) {
      * the old one.
      */
     private Manifest moved(Manifest manifest, String root) {
-        ManifestEdit edit = new ManifestEdit(manifest);
-        UnaryOperator<String> move =
-                path -> Manifest.below(root, path).map(rest -> manifests.dir() + rest).orElse(path);
-        edit.replaceAll(text ->
-                Manifest.namesFile(text)
-                        ? withValue(text, move.apply(Manifest.valueOf(text)))
-                        : move.apply(text));
-        return edit.result();
+        return manifest.withoutLink(root).withPathsMoved(root, manifests.dir().toString());
     }
 
     /** Points a member's manifest at its usual folder again, where a restore has put its data. */
@@ -208,13 +196,18 @@ public record ManifestWriter(Manifests manifests) {
         for (Optional<Manifest> found : List.of(manifests.find(member), manifests.saved(member))) {
             found.filter(Manifest::isValid)
                     .ifPresent(manifest -> {
-                        List<String> wanted = manifests.original(manifest).flag(Manifests.DATA_DIR);
+                        Manifest original = manifests.original(manifest);
+                        List<String> wanted = original.flag(Manifests.DATA_DIR);
                         if (!wanted.isEmpty()
                                 && !manifests
                                         .path(manifest, Manifests.DATA_DIR)
                                         .equals(Optional.of(usual))) {
                             Manifests.write(
-                                    manifest.file(), withFolder(manifest, wanted.getLast()).text());
+                                    manifest.file(),
+                                    withFolder(
+                                                    manifest.withoutLink(original.root()),
+                                                    wanted.getLast())
+                                            .text());
                         }
                     });
         }
@@ -263,7 +256,7 @@ public record ManifestWriter(Manifests manifests) {
 
     private String inKubeadmsForm(String flag) {
         if (Manifest.namesFile(flag)) {
-            return withValue(flag, onNode(Path.of(Manifest.valueOf(flag))));
+            return Manifest.withValue(flag, onNode(Path.of(Manifest.valueOf(flag))));
         }
         return flag.contains("=") ? flag : flag + "=true";
     }

@@ -94,7 +94,11 @@ public record Manifests(Path dir) {
 
     /** Reads all files that aren't hidden, as a kubelet does. A missing folder counts as empty. */
     public List<Manifest> files() {
-        try (Stream<Path> files = Folders.list(folder())) {
+        return filesIn(folder());
+    }
+
+    private static List<Manifest> filesIn(Path folder) {
+        try (Stream<Path> files = Folders.list(folder)) {
             return files.filter(file -> !String.valueOf(file.getFileName()).startsWith("."))
                     .filter(Files::isRegularFile)
                     .sorted()
@@ -103,7 +107,7 @@ public record Manifests(Path dir) {
         } catch (NoSuchFileException | NotDirectoryException e) {
             return List.of();
         } catch (IOException e) {
-            throw UserException.because(folder() + " can't be read", e);
+            throw UserException.because(folder + " can't be read", e);
         }
     }
 
@@ -172,10 +176,11 @@ public record Manifests(Path dir) {
     }
 
     /** The manifest's arguments, with container paths translated to local paths. */
-    public List<String> args(Manifest manifest) {
+    public List<String> args(Manifest edited) {
+        Manifest original = original(edited);
+        Manifest manifest = edited.withoutLink(original.root());
         List<String> roots = new ArrayList<>(inLab() ? List.of(LAB_CONFIG, LAB_DATA) : List.of());
-        String written = Trees.text(original(manifest).pod(), ROOT);
-        roots.addAll(0, List.of(written, written.replaceFirst("[^/\\\\]+$", LINK)));
+        roots.addFirst(original.root());
         return manifest.args().stream()
                 .map(word -> {
                     if (!Manifest.namesFile(word)) {
@@ -240,6 +245,21 @@ public record Manifests(Path dir) {
     /** The folder with a member's data, with or without manifests. */
     public static Path memberFolder(Path dir, String member) {
         return of(dir).flatMap(all -> all.path(member, DATA_DIR)).orElse(dir.resolve(member));
+    }
+
+    /**
+     * The other member whose data is in the folder that this member's manifest names. That happens
+     * when a user copies a manifest for a new member, and such data must never be called old.
+     */
+    public static Optional<String> folderOwner(Path dir, String member) {
+        Path folder = memberFolder(dir, member);
+        // Every member has a last healthy manifest, from its first start until its removal.
+        return of(dir).stream()
+                .flatMap(all -> filesIn(all.dir().resolve(STATE)).stream())
+                .filter(saved -> saved.program().equals("etcd"))
+                .map(Manifest::key)
+                .filter(other -> !other.equals(member) && memberFolder(dir, other).equals(folder))
+                .findFirst();
     }
 
     /** Saves the manifest as its component's last healthy one. */

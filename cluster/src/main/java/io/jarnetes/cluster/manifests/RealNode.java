@@ -66,7 +66,9 @@ public record RealNode(Manifests manifests) {
     /** The flags whose files are outside the volumes, unless that was so in the original too. */
     static List<String> unmounted(Manifest manifest, Manifest original) {
         List<String> usual = unmounted(original);
-        return unmounted(manifest).stream().filter(flag -> !usual.contains(flag)).toList();
+        return unmounted(manifest.withoutLink(original.root())).stream()
+                .filter(flag -> !usual.contains(flag))
+                .toList();
     }
 
     private static List<String> unmounted(Manifest manifest) {

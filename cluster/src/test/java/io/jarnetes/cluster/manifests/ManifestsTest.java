@@ -60,6 +60,27 @@ class ManifestsTest {
         assertThat(manifests().path(ETCD, Manifests.DATA_DIR)).contains(in(ETCD));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"--data-dir=", "mountPath: ", " path: "})
+    void theLinkAndTheDirectoryCanBeMixed(String place) throws IOException {
+        folder = "data";
+        start();
+        edit(place + in(""), place + top.resolve(Manifests.LINK));
+        assertThat(manifests().path(ETCD, Manifests.DATA_DIR)).contains(in(ETCD));
+        assertThat(faultsOnARealNode()).isEmpty();
+        assertThat(warnings()).isEmpty();
+    }
+
+    @Test
+    void aPathThroughTheLinkMovesWithTheDirectory() throws IOException {
+        start();
+        edit(folder, Manifests.LINK);
+        Files.move(manifests().dir(), Files.createDirectory(top.resolve("other")).resolve("moved"));
+        folder = "other/moved";
+        start();
+        assertThat(Manifests.memberFolder(manifests().dir(), ETCD)).isEqualTo(in(ETCD));
+    }
+
     @Test
     void aRemovedMembersManifestStaysAndIsCopied() {
         Manifest manifest = start();
