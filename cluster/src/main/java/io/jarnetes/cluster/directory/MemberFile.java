@@ -11,6 +11,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -32,8 +33,17 @@ public final class MemberFile {
      */
     public record Advice(String name, boolean learner, String cause, List<Command> commands) {
 
-        /** Adds a command that moves old data aside, because a new member must start empty. */
-        public Advice clearing(Path folder) {
+        /**
+         * Adds a command that moves old data aside, because a new member must start empty.
+         *
+         * @param dir the data directory
+         */
+        public Advice clearing(Path dir) {
+            Optional<String> shared = sharedFolder(dir, name);
+            if (shared.isPresent()) {
+                return new Advice(name, learner, cause + ", and " + shared.get(), commands);
+            }
+            Path folder = Manifests.memberFolder(dir, name);
             if (!MemberData.hasFiles(folder)) {
                 return this;
             }
@@ -49,6 +59,14 @@ public final class MemberFile {
     }
 
     private MemberFile() {}
+
+    /** Says so if a member's manifest names the data folder of another. */
+    public static Optional<String> sharedFolder(Path dir, String name) {
+        return Manifests.folderOwner(dir, name)
+                .map(owner ->
+                        "%s belongs to %s; give %s its own folder in its manifest"
+                                .formatted(Manifests.memberFolder(dir, name), owner, name));
+    }
 
     /** Whether the members are no longer those with which the cluster began. */
     public static boolean exists(Path dir) {
@@ -108,7 +126,7 @@ public final class MemberFile {
                                 Boolean.parseBoolean(fields.get(1)),
                                 fields.get(2),
                                 commands(fields)))
-                .map(advice -> advice.clearing(Manifests.memberFolder(dir, advice.name())))
+                .map(advice -> advice.clearing(dir))
                 .toList();
     }
 

@@ -1,8 +1,10 @@
 package io.jarnetes.cluster.members;
 
 import io.jarnetes.cluster.directory.MemberData;
+import io.jarnetes.cluster.directory.MemberFile;
 import io.jarnetes.cluster.directory.MemberList;
 import io.jarnetes.cluster.manifests.Manifest;
+import io.jarnetes.cluster.manifests.Manifests;
 import io.jarnetes.etcd.storage.membership.Member;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -15,9 +17,9 @@ import java.util.stream.Collectors;
  * The manifest of a member that {@code up} doesn't run. It may join under the conditions that etcd
  * would have on a real node.
  *
- * @param folder where the manifest puts the member's data
+ * @param dir the data directory
  */
-record Applicant(Manifest manifest, Path folder) {
+record Applicant(Manifest manifest, Path dir) {
 
     boolean hasPeerUrlOf(Member added) {
         return Set.copyOf(manifest.urls("initial-advertise-peer-urls"))
@@ -26,8 +28,14 @@ record Applicant(Manifest manifest, Path folder) {
 
     /** Why etcd wouldn't join with this manifest; empty if it would. */
     Optional<String> obstacle(MemberList list) {
+        String name = manifest.key();
+        Path folder = Manifests.memberFolder(dir, name);
         if (MemberData.hasFiles(folder)) {
-            return Optional.of(folder + " still has the data of an earlier member; move it away");
+            return Optional.of(
+                    MemberFile.sharedFolder(dir, name)
+                            .orElse(
+                                    folder
+                                            + " still has the data of an earlier member; move it away"));
         }
         if (!manifest.joinsCluster()) {
             return Optional.of("an added member needs --initial-cluster-state=existing");
@@ -36,7 +44,6 @@ record Applicant(Manifest manifest, Path folder) {
             return Optional.of(
                     "--initial-cluster must have exactly the peer URLs that `etcdctl member list` shows");
         }
-        String name = manifest.key();
         if (!manifest.value("name").equals(name)
                 || !("," + manifest.value("initial-cluster")).contains("," + name + "=")) {
             return Optional.of("--name and --initial-cluster must call this member " + name);

@@ -21,7 +21,6 @@ import io.jarnetes.cluster.directory.Policy;
 import io.jarnetes.cluster.directory.Prompt;
 import io.jarnetes.cluster.directory.Swap;
 import io.jarnetes.cluster.manifests.Manifest;
-import io.jarnetes.cluster.manifests.Manifests;
 import io.jarnetes.etcd.storage.membership.RaftCluster;
 import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.launcher.UpOptions;
@@ -160,8 +159,7 @@ public final class MemberStarts implements Switches.NewMembers, AutoCloseable {
         if (!following || !isRetired(name)) {
             return;
         }
-        if (lines.isMember(name)
-                || membership.admit(new Applicant(manifest, Manifests.memberFolder(dir, name)))) {
+        if (lines.isMember(name) || membership.admit(new Applicant(manifest, dir))) {
             retire(name);
             addComponent(name);
             components.start(name);

@@ -280,9 +280,9 @@ final class Membership {
         Member member =
                 freeNames
                         .memberFor(name, unstarted())
-                        .orElseThrow(() -> refusal(advice().notAdded(name).clearing(folder)));
+                        .orElseThrow(() -> refusal(advice().notAdded(name).clearing(dir)));
         if (MemberData.hasFiles(folder) || advice().obstacle(name, member).isPresent()) {
-            throw refusal(advice().unstarted(name, member).clearing(folder));
+            throw refusal(advice().unstarted(name, member).clearing(dir));
         }
         assign(name, member);
     }
@@ -351,10 +351,7 @@ final class Membership {
         MemberSlot slot =
                 lines.slot(name)
                         .filter(MemberSlot::isMember)
-                        .orElseThrow(() ->
-                                refusal(
-                                        advice().notAdded(name)
-                                                .clearing(Manifests.memberFolder(dir, name))));
+                        .orElseThrow(() -> refusal(advice().notAdded(name).clearing(dir)));
         if (othersRun && survivor().filter(each -> each.forces(name)).isPresent()) {
             throw new UserException(name + " can't force a new cluster while other members run");
         }

@@ -3,6 +3,7 @@ package io.jarnetes.cluster.members;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.cluster.advice.Cures;
 import io.jarnetes.cluster.components.CommandLines;
 import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.MemberData;
@@ -13,6 +14,9 @@ import io.jarnetes.cluster.directory.Policy;
 import io.jarnetes.cluster.directory.Ports;
 import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.cluster.directory.SecretivePolicy;
+import io.jarnetes.cluster.manifests.Manifest;
+import io.jarnetes.cluster.manifests.ManifestWriter;
+import io.jarnetes.cluster.manifests.Manifests;
 import io.jarnetes.cluster.text.ShellSyntax;
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.launcher.UpOptions;
@@ -122,6 +126,21 @@ class MembershipTest {
         membership.admitReplacements();
         assertThat(membership.starting("etcd-1", true)).as("joins").isTrue();
         assertThat(MemberFile.unstarted(dir)).isEmpty();
+    }
+
+    @Test
+    void aCopiedManifestDoesNotMakeAnotherMembersDataOld() throws IOException {
+        Manifests.enable(dir, false);
+        Manifests manifests = Manifests.of(dir).orElseThrow();
+        Manifest third =
+                new ManifestWriter(manifests)
+                        .update("etcd-3", "etcd", List.of("--data-dir=" + dir.resolve("etcd-3")));
+        Files.writeString(
+                manifests.file("etcd-4"), third.text().replace("name: etcd-3", "name: etcd-4"));
+        add(0xa, freeUrl());
+        refused("etcd-4", "belongs to etcd-3; give etcd-4 its own folder");
+        assertThat(MemberFile.unstarted(dir).getFirst().commands())
+                .containsExactly(Cures.startMember("etcd-4"));
     }
 
     @Test
