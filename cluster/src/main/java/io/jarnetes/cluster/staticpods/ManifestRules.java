@@ -26,7 +26,7 @@ public final class ManifestRules {
     public static void check(UpOptions options) {
         if (options.workers().enabled() || options.components().apiOnly() || options.temporary()) {
             throw new UserException(
-                    "a cluster with --static-pods can't have real workers, --api-only or --temporary");
+                    "a cluster with --static-pods can't have real workers, --api-only or --temporary; start another cluster for that, with its own --data-dir");
         }
     }
 
