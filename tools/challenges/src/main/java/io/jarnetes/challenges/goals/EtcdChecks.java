@@ -112,7 +112,7 @@ final class EtcdChecks {
             if (absent) {
                 Shortfall.KEY_EXISTS.failUnless(found.isEmpty(), name);
             } else {
-                (found.isEmpty() ? Shortfall.NO_KEY : Shortfall.DIFFERENT)
+                (found.isEmpty() ? Shortfall.NO_KEY : Shortfall.OTHER_VALUE)
                         .failUnless(matches, name);
             }
         };

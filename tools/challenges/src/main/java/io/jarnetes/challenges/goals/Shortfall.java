@@ -11,6 +11,7 @@ enum Shortfall {
     NO_MEMBER(Reason.NO_MEMBER),
     NO_KEY(Reason.MISSING),
     KEY_EXISTS(Reason.STILL_THERE),
+    OTHER_VALUE("The value of %s isn't as the goal requires.", "%s 的值還不符合目標的要求。"),
     NO_API("Requests to the API server fail.", "對 API server 的請求失敗。"),
     NO_QUORUM("No member of etcd can serve requests.", "etcd 沒有任何 member 能處理請求。"),
     UNREADABLE("%s can't be read.", "無法讀取 %s。"),
