@@ -16,6 +16,16 @@ restart() {
   . ./jarnetes.env
 }
 
+# unforce NAME FILE-STEM: removes --force-new-cluster, and waits for the restart that follows. A
+# `member add` that the restart cuts off may still count, and then a second try has no quorum.
+unforce() {
+  local before
+  before=$(starts "$1")
+  sed -i /force-new-cluster/d "manifests/$2.yaml"
+  until [ "$(starts "$1")" -gt "$before" ]; do sleep 1; done
+}
+starts() { grep -c 'starting an etcd server' "logs/$1.log"; }
+
 # grow NAME FILE-STEM: adds a member, and gives its manifest the flags that etcdctl prints.
 grow() {
   local added cluster
