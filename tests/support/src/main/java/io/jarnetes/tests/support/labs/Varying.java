@@ -3,6 +3,7 @@ package io.jarnetes.tests.support.labs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Replaces the parts of a lesson's output that differ between runs. */
 public final class Varying {
@@ -40,6 +41,10 @@ public final class Varying {
                     "-{2,}", "-",
                     " {2,}", " ");
 
+    /** A step of a backup command reports its progress only if it takes long. */
+    private static final Pattern PROGRESS =
+            Pattern.compile("[A-Z][a-z]+ing\\b.*(: \\d+%| \\.\\.\\.)");
+
     private Varying() {}
 
     private static Map<String, String> ordered(String... pairs) {
@@ -56,6 +61,9 @@ public final class Varying {
         int members = 0;
         for (String text : output) {
             String line = text.stripTrailing();
+            if (PROGRESS.matcher(line).matches()) {
+                continue;
+            }
             for (Map.Entry<String, String> rule : RULES.entrySet()) {
                 line = line.replaceAll(rule.getKey(), rule.getValue());
             }
