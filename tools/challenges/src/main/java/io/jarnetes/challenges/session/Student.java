@@ -64,8 +64,10 @@ public record Student(
                 .filter(other -> !other.dir().equals(dir))
                 .ifPresent(other ->
                         screen.say(
-                                "Your current folder still belongs to %s. This challenge's files are in %s.",
-                                "你目前所在的資料夾仍屬於 %s。這個挑戰的檔案在 %s。", other.name(), dir));
+                                "Your current folder still belongs to %s. `cd %s` takes you to this challenge's files.",
+                                "你目前所在的資料夾仍屬於 %s。可用 `cd %s` 前往這個挑戰的檔案。",
+                                other.name(),
+                                ShellSyntax.current().quoted(dir)));
     }
 
     /** A command that can't be taken back doesn't guess its challenge. */
