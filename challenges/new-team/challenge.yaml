@@ -15,8 +15,8 @@ goals:
     zh-TW: Deployment api 有三個就緒的 Pod。
     checks:
       - ready: {object: deployment/api, namespace: search, replicas: 3}
-  - text: They follow the namespace's rules, which are unchanged.
-    zh-TW: 這些 Pod 遵守 namespace 的規定，而且規定沒有被更動。
+  - text: All three follow the namespace's rules, which are unchanged.
+    zh-TW: 三個 Pod 都遵守 namespace 的規定，而且規定沒有被更動。
     checks:
       - ready: {object: deployment/api, namespace: search}
       - unchanged: {object: resourcequota/budget, namespace: search, paths: [.spec]}
