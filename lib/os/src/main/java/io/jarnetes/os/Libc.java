@@ -19,8 +19,10 @@ final class Libc {
     private static final int LOCK_SH = 1;
     private static final int LOCK_EX = 2;
     private static final int LOCK_NB = 4;
+    private static final int LOCK_UN = 8;
     private static final int F_OFD_SETLK = 37;
     private static final short F_WRLCK = 1;
+    private static final short F_UNLCK = 2;
     private static final int FLOCK_STRUCT_BYTES = 32;
     private static final int HOST_NAME_BYTES = 256;
 
@@ -106,14 +108,28 @@ final class Libc {
         return call("flock", descriptor, (shared ? LOCK_SH : LOCK_EX) | LOCK_NB, 0).locked();
     }
 
+    /** Does nothing if the descriptor has no such lock. */
+    static void releaseFlock(int descriptor) {
+        call("flock", descriptor, LOCK_UN, 0);
+    }
+
     /** Linux only. */
     static boolean lockDescription(int descriptor) throws IOException {
+        return setDescriptionLock(descriptor, F_WRLCK).locked();
+    }
+
+    /** Linux only. Does nothing if the descriptor has no such lock. */
+    static void releaseDescription(int descriptor) {
+        setDescriptionLock(descriptor, F_UNLCK);
+    }
+
+    private static Result setDescriptionLock(int descriptor, short type) {
         try (Arena arena = Arena.ofConfined()) {
             // struct flock: type, whence, then start, length and pid as zeros, which means the
             // whole file.
             MemorySegment lock = arena.allocate(FLOCK_STRUCT_BYTES, 8);
-            lock.set(JAVA_SHORT, 0, F_WRLCK);
-            return call("fcntl", descriptor, F_OFD_SETLK, lock.address()).locked();
+            lock.set(JAVA_SHORT, 0, type);
+            return call("fcntl", descriptor, F_OFD_SETLK, lock.address());
         }
     }
 

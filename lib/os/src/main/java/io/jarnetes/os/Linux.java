@@ -45,6 +45,12 @@ final class Linux extends Unix {
                         ? Libc.lockDescription(descriptor)
                         : super.tryLock(kind);
             }
+
+            @Override
+            void releaseLocks() {
+                Libc.releaseDescription(descriptor);
+                super.releaseLocks();
+            }
         };
     }
 }

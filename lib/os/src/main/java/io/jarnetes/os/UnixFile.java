@@ -32,8 +32,17 @@ class UnixFile implements SystemFile {
         return Libc.flock(descriptor, kind == LockKind.FLOCK_SHARED);
     }
 
+    void releaseLocks() {
+        Libc.releaseFlock(descriptor);
+    }
+
+    /**
+     * A child process has copies of all descriptors until it runs its program. Closing ours isn't
+     * enough then, because a lock lasts until the last copy is closed.
+     */
     @Override
     public void close() {
+        releaseLocks();
         Libc.close(descriptor);
     }
 }

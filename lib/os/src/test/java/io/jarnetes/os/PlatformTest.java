@@ -14,6 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -68,6 +71,31 @@ class PlatformTest {
                     assertThat(second.tryLock(kind)).isFalse();
                 }
                 assertThat(second.tryLock(kind)).isTrue();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("platforms")
+    @EnabledOnOs({OS.LINUX, OS.MAC})
+    void aProcessThatIsStartingKeepsNoLockOfAClosedFile(Platform platform) throws Exception {
+        for (LockKind kind : List.of(LockKind.FLOCK, LockKind.OPEN_FILE_DESCRIPTION)) {
+            try (ExecutorService starter = Executors.newSingleThreadExecutor()) {
+                Future<?> starts =
+                        starter.submit(() -> {
+                            for (int i = 0; i < 50; i++) {
+                                new ProcessBuilder("true").start().waitFor();
+                            }
+                            return null;
+                        });
+                do {
+                    try (FileChannel channel = open();
+                            SystemFile file =
+                                    platform.systemFile(dir.resolve("db"), channel, true)) {
+                        assertThat(file.tryLock(kind)).as("%s", kind).isTrue();
+                    }
+                } while (!starts.isDone());
+                starts.get();
             }
         }
     }
