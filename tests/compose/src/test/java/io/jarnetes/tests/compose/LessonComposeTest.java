@@ -30,11 +30,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 class LessonComposeTest {
 
     /**
-     * Progress messages of {@code docker compose}, and a warning of engines that don't change the
-     * machine's network.
+     * Progress messages of {@code docker compose} and of the tools' shell, and a warning of engines
+     * that don't change the machine's network. Lesson 12 opens the shell before its lab starts.
      */
     private static final Pattern PROGRESS =
-            Pattern.compile(" (Container|Network|Volume) .*|.* IPv4 forwarding is disabled\\..*");
+            Pattern.compile(
+                    " (Container|Network|Volume) .*|.* IPv4 forwarding is disabled\\..*"
+                            + "|Waiting for the lab: .*|The lab isn't running\\. Both members .*");
 
     /**
      * Replaces the page's port in a kubeconfig with the free one. The brackets protect the pattern
