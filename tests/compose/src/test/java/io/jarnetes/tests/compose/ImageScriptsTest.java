@@ -3,8 +3,10 @@ package io.jarnetes.tests.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.tests.support.labs.Containers;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.testcontainers.containers.GenericContainer;
 
 /** The ways through the image's scripts that the lessons don't take. */
 @Tag("containers")
@@ -88,6 +90,66 @@ class ImageScriptsTest {
         assertThat(output)
                 .contains("__start_kubectl k", "completed: rollout", "VIM - Vi IMproved")
                 .containsAnyOf("Client Version: v1.36.", "it has Debian's older kubectl");
+    }
+
+    /** Podman mounts a file of root into every container. */
+    @Test
+    void theEnginesOwnMountsHaveNoOwner() {
+        GenericContainer<?> container =
+                Containers.bash("/opt/lab/as-owner id -u")
+                        .withTmpFs(Map.of("/run/.containerenv", ""));
+        assertThat(Containers.ok(container)).isEqualTo("65534\n");
+    }
+
+    /** Docker's client asks a stand-in, which answers as Podman 4.3 does. */
+    @Test
+    void theScriptsUnderstandPodman() {
+        String output =
+                inTheImage(
+                        """
+                        cat > /tmp/podman <<'EOF'
+                        read -r _ path _
+                        while read -r header && [ ${#header} -gt 1 ]; do :; done
+                        printf 'HTTP/1.1 200 OK\\r\\nConnection: close\\r\\n\\r\\n'
+                        case $path in
+                          */containers/json?*lab_default*) echo '[{"Id": "guide"}]' ;;
+                          */containers/json*) echo '[]' ;;
+                          */containers/*/json) echo '{"Id": "1", "HostConfig": {"NetworkMode": "bridge"},
+                            "NetworkSettings": {"Networks": {"lab_default": {}}},
+                            "State": {"Running": false, "Health": {"Status": ""}}}' ;;
+                          */version) echo '{}' ;;
+                        esac
+                        EOF
+                        fail() { echo "$*"; exit 1; }
+                        . /opt/lab/network
+                        (labelled any)
+                        echo etcd-1 > compose.yaml
+                        member start 1 2>&1 | tail -n 1
+                        socat TCP4-LISTEN:2375,fork 'EXEC:bash /tmp/podman' 2> /dev/null &
+                        until listens 2375; do kill -0 $! || exit; done
+                        export DOCKER_HOST=tcp://127.0.0.1:2375
+                        labelled any
+                        docker() { case $1 in cp | start) ;; *) command docker "$@" ;; esac; }; export -f docker
+                        member start 1 && echo started
+                        """);
+        assertThat(output.lines())
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("DOCKER_SOCKET", "virtual machine"),
+                        line -> assertThat(line).contains("DOCKER_SOCKET", "virtual machine"),
+                        line -> assertThat(line).isEqualTo("guide"),
+                        line -> assertThat(line).isEqualTo("started"));
+    }
+
+    /** Podman refuses a variable without a value. */
+    @Test
+    void aChallengeGetsOnlyVariablesThatAreSet() {
+        String output =
+                inTheImage(
+                        """
+                        ln -s /bin/echo /usr/local/bin/docker
+                        JARNETES_CHALLENGE_HOST=guide LANG=C /opt/lab/challenge send list
+                        """);
+        assertThat(output).contains("--env=LANG=C ").doesNotContain("LC_ALL");
     }
 
     @Test
