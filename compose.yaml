@@ -11,6 +11,7 @@ services:
     environment:
       NOTE: |
         With kubectl and etcdctl of your own, begin with: . ${DATA:-compose/06-all-in-one/jarnetes-data}/jarnetes.env
+        Or, in any shell, PowerShell too: kubectl --kubeconfig ${DATA:-compose/06-all-in-one/jarnetes-data}/pki/admin.kubeconfig get nodes
 
   # docker compose run --rm tools
   tools:

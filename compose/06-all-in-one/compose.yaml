@@ -57,6 +57,7 @@ services:
         etcdctl get /registry/namespaces --prefix --keys-only
       NOTE: |
         With kubectl and etcdctl of your own, begin with: . ${DATA:-./jarnetes-data}/jarnetes.env
+        Or, in any shell, PowerShell too: kubectl --kubeconfig ${DATA:-./jarnetes-data}/pki/admin.kubeconfig get nodes
       SETTLE_SECONDS: 1
       CHALLENGE_CONSOLE: ${CONSOLE:-on}
     volumes:

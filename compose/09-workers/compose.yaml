@@ -128,6 +128,7 @@ services:
         kubectl logs deployment/web
       NOTE: |
         With kubectl and etcdctl of your own, begin with: . ./jarnetes-data/jarnetes.env
+        Or, in any shell, PowerShell too: kubectl --kubeconfig ./jarnetes-data/pki/admin.kubeconfig get nodes
         For kubectl top, NetworkPolicies, Ingresses and LoadBalancer Services, start with ADDONS=all.
       SETTLE_SECONDS: 1
 

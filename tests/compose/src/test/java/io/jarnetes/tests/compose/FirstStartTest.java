@@ -130,6 +130,10 @@ class FirstStartTest {
                 .contains("/registry/namespaces/default");
         assertThat(student.ok(TOOLS + "jarnetes registry get ns/default"))
                 .contains("kind: Namespace");
+        Matcher ownKubectl =
+                Pattern.compile("PowerShell too: (.*)").matcher(student.ok("cat ~/up.log"));
+        assertThat(ownKubectl.find()).isTrue();
+        assertThat(student.ok(ownKubectl.group(1))).contains("node-0");
         assertThat(student.ok("docker port jarnetes").lines())
                 .hasSize(5)
                 .allMatch(line -> line.contains("-> 127.0.0.1:"));
@@ -175,7 +179,7 @@ class FirstStartTest {
                 .contains("grant-role", "docker compose run --rm tools");
         student.ok("! docker exec jarnetes /opt/lab/health");
         assertThat(student.ok(TOOLS + "bash -c 'console && ! jarnetes status'"))
-                .contains("token=", "grant-role");
+                .contains("its cluster needs a repair", "token=", "grant-role");
         student.ok(
                 TOOLS
                         + "bash -ec 'eval \"$(jarnetes env --allow-unready)\"; jarnetes member restart node;"

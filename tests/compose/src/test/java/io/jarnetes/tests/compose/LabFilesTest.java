@@ -138,6 +138,16 @@ class LabFilesTest {
                 });
     }
 
+    /** PowerShell and cmd can't run {@code . jarnetes.env}. */
+    @Test
+    void theGuidesAssumeNoParticularShell() throws IOException, YamlException {
+        assertThat(services().values())
+                .map(service -> service.at("/environment/NOTE").asString(""))
+                .filteredOn(note -> note.contains("jarnetes.env"))
+                .hasSizeGreaterThanOrEqualTo(3)
+                .allMatch(note -> note.contains("kubectl --kubeconfig "));
+    }
+
     /** Prometheus drops a job whose certificates are missing at its start. */
     @Test
     void prometheusWaitsForItsCertificates() throws IOException, YamlException {
