@@ -18,8 +18,11 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * <p>An object that exists is left as it is, and only those with our label are deleted, because a
  * user may install the same program under the same names.
+ *
+ * @param signedKubelets whether the cluster's CA has signed the kubelets' serving certificates.
+ *     Under kubeadm, each kubelet signs its own
  */
-record AddonObjects(ApiClient client) {
+record AddonObjects(ApiClient client, boolean signedKubelets) {
 
     private static final String LABEL = "jarnetes.io/addon";
 
@@ -85,9 +88,13 @@ record AddonObjects(ApiClient client) {
         }
     }
 
-    static List<KubeObject> objects(Addon addon) throws IOException {
+    private List<KubeObject> objects(Addon addon) throws IOException {
+        String trust =
+                signedKubelets
+                        ? "--kubelet-certificate-authority=/var/run/secrets/kubernetes.io/serviceaccount/ca.crt"
+                        : "--kubelet-insecure-tls";
         return addon == Addon.LOAD_BALANCER
                 ? List.of()
-                : ClusterObjects.read(addon.text() + ".yaml", Map.of());
+                : ClusterObjects.read(addon.text() + ".yaml", Map.of("KUBELET_TRUST", trust));
     }
 }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /** The component that does what kubeadm and add-ons do elsewhere. */
 public final class WorkerSupport {
@@ -26,10 +27,14 @@ public final class WorkerSupport {
 
     private WorkerSupport() {}
 
-    /** Runs until the invocation is stopped. */
+    /**
+     * Runs until the invocation is stopped.
+     *
+     * @param join null in a cluster that kubeadm has made, which gets only the add-ons
+     */
     public static void run(
             Path kubeconfig,
-            JoinFiles join,
+            @Nullable JoinFiles join,
             List<Worker> known,
             Set<Addon> wanted,
             Invocation invocation)
@@ -46,15 +51,17 @@ public final class WorkerSupport {
                 VolumeProvisioner volumes =
                         VolumeProvisioner.forWorkers(config, time, log, supervisor)) {
             CompletableFuture<?> end = CompletableFuture.anyOf(failed, invocation.stop());
-            if (retry("the cluster", () -> ClusterObjects.install(client, join), end, log)) {
+            if (join != null
+                    && retry("the cluster", () -> ClusterObjects.install(client, join), end, log)) {
                 log.info("Workers can join");
                 approver.start();
                 volumes.start();
-                if (wanted.contains(Addon.LOAD_BALANCER)) {
-                    balancers.start();
-                }
-                retry("the add-ons", () -> new AddonObjects(client).install(wanted), end, log);
             }
+            if (!end.isDone() && wanted.contains(Addon.LOAD_BALANCER)) {
+                balancers.start();
+            }
+            AddonObjects addons = new AddonObjects(client, /* signedKubelets= */ join != null);
+            retry("the add-ons", () -> addons.install(wanted), end, log);
             end.join();
         }
     }

@@ -65,7 +65,7 @@ spec:
           args:
             - --cert-dir=/tmp
             - --secure-port=10250
-            - --kubelet-certificate-authority=/var/run/secrets/kubernetes.io/serviceaccount/ca.crt
+            - ${KUBELET_TRUST}
             - --kubelet-preferred-address-types=InternalIP
             - --kubelet-use-node-status-port
             - --metric-resolution=15s

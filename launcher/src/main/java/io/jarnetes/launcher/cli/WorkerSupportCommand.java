@@ -18,11 +18,12 @@ final class WorkerSupportCommand extends OwnCommand {
 
     private static final String USAGE =
             """
-            Usage: jarnetes worker-support --kubeconfig FILE --join-dir DIR [--workers NAME=ADDRESS,...]
+            Usage: jarnetes worker-support --kubeconfig FILE [--join-dir DIR [--workers NAME=ADDRESS,...]]
                                            [--addons NAME,...]
 
             A component of `up` for real workers. It creates the bootstrap token, roles, CoreDNS and
             add-ons, approves the workers' serving certificates, and provisions volumes.
+            Without --join-dir it provides only the add-ons, for a cluster that kubeadm has made.
             """;
 
     private final Flag<String> kubeconfig =
@@ -41,12 +42,15 @@ final class WorkerSupportCommand extends OwnCommand {
     @Override
     protected int run(Invocation invocation, List<String> words) throws IOException {
         flagsOnly(words);
-        if (kubeconfig.get().isEmpty() || joinDir.get().isEmpty()) {
-            throw new UserException("`worker-support` needs --kubeconfig and --join-dir");
+        if (kubeconfig.get().isEmpty()) {
+            throw new UserException("`worker-support` needs --kubeconfig");
+        }
+        if (joinDir.get().isEmpty() && !workers.get().isEmpty()) {
+            throw new UserException("`worker-support` needs --join-dir for --workers");
         }
         List<Worker> known = workers.get().stream().map(Worker::parse).toList();
         Set<Addon> wanted = Addon.parse(addons.get());
-        JoinFiles join = new JoinFiles(Path.of(joinDir.get()));
+        JoinFiles join = joinDir.get().isEmpty() ? null : new JoinFiles(Path.of(joinDir.get()));
         WorkerSupport.run(Path.of(kubeconfig.get()), join, known, wanted, invocation);
         return 0;
     }
