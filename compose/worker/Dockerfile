@@ -10,12 +10,14 @@ FROM ${JARNETES_BASE} AS system
 # BuildKit skips this stage for a prebuilt image. The classic builder would go on to build everything.
 ARG JARNETES_IMAGE
 RUN [ -z "$JARNETES_IMAGE" ] || { echo "Run 'docker pull $JARNETES_IMAGE-worker', and start the lab without --build." >&2; exit 1; }
+# The last line of packages is for the shell of the exam's nodes, which make their own SSH keys.
 RUN apt-get update \
  && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
       busybox-static ca-certificates catatonit containerd containernetworking-plugins curl \
       iproute2 iptables mount nftables procps runc socat \
+      bash-completion jq less nano net-tools openssh-client openssh-server sudo vim-tiny \
  && find /usr/lib/cni -type f | grep -vE '/(bridge|host-local|loopback|portmap|ptp)$' | xargs rm \
- && rm -rf /usr/bin/containerd-shim /usr/bin/containerd-shim-runc-v1 /var/lib/apt/lists/* /var/cache/apt/*
+ && rm -rf /etc/ssh/ssh_host_* /usr/bin/containerd-shim /usr/bin/containerd-shim-runc-v1 /var/lib/apt/lists/* /var/cache/apt/*
 
 # A checkout on Windows may have CRLF and no executable bits, and the copy in the jar has no bits.
 FROM ${JARNETES_BASE} AS sources
@@ -36,7 +38,7 @@ FROM ${JARNETES_WORKER_PROGRAMS} AS programs
 
 FROM system AS images
 COPY --from=programs /usr/bin/coredns /usr/bin/
-COPY --from=sources /src/make-images /src/
+COPY --from=sources /src/make-images /src/image-archive /src/
 RUN /src/make-images /images.tar
 
 FROM system AS built-worker

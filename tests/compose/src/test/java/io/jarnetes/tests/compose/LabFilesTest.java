@@ -65,10 +65,10 @@ class LabFilesTest {
         assertThat(published)
                 .hasSizeGreaterThan(20)
                 .allMatch(line ->
-                        line.startsWith(
-                                line.endsWith(":7380")
-                                        ? "- 127.0.0.1:"
-                                        : "- ${LAB_ADDRESS:-127.0.0.1}:"));
+                        line.startsWith("- 127.0.0.1:")
+                                || (line.startsWith("- ${LAB_ADDRESS:-127.0.0.1}:")
+                                        && !line.endsWith(":7380")));
+        assertThat(LABS.resolve("12-exam/compose.yaml")).content().doesNotContain("LAB_ADDRESS");
     }
 
     /** Docker's default log grows without end. Services that end at once need no bound. */
