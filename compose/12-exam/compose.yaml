@@ -20,6 +20,8 @@ x-node: &node
   healthcheck: {test: [CMD, worker, health], interval: 3s, timeout: 60s, start_period: 20m, retries: 20}
   environment:
     ADDONS: ${ADDONS:-}
+    # kubeadm copies every variable that ends in _PROXY into its Pods.
+    POD_PROXY: ""
     POD_RANGE: 10.244.0.0/16
     SERVICE_RANGE: 10.96.0.0/12
     CLUSTER_DNS: 10.96.0.10
