@@ -1,5 +1,5 @@
 # Two machines with containerd, a kubelet and kubeadm, and no cluster yet. To reach it, use
-# the tools' shell.
+# the tools' shell. Lab 12 extends both machines.
 x-jarnetes: &jarnetes
   image: ${JARNETES_IMAGE:-jarnetes}
   pull_policy: never

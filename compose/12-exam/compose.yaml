@@ -88,7 +88,7 @@ services:
         kubectl get nodes
         ssh node01
       NOTE: |
-        For kubectl top, NetworkPolicies, Ingresses and LoadBalancer Services, start with ADDONS=all.
+        kubectl top, NetworkPolicies, Ingresses and LoadBalancer Services need ADDONS=all. This start has: ${ADDONS:-none}
       SETTLE_SECONDS: 0
 
   # docker compose run --rm tools

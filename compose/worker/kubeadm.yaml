@@ -13,8 +13,8 @@ kind: ClusterConfiguration
 # Without a version, kubeadm would ask the internet.
 kubernetesVersion: KUBEADM_VERSION
 dns:
-  # The worker's version. It doesn't know the option `disable` in kubeadm's Corefile, so after a
-  # `kubeadm init` of your own, remove that with: kubectl -n kube-system edit configmap coredns
+  # The worker's version. It doesn't know the options of `cache` in kubeadm's Corefile, so after a
+  # `kubeadm init` of your own, remove that block with: kubectl -n kube-system edit configmap coredns
   imageTag: v1.8.4
 networking:
   podSubnet: POD_RANGE
