@@ -3,13 +3,10 @@ package io.jarnetes.tests.workers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.jarnetes.tests.support.Checkout;
 import io.jarnetes.tests.support.Tools;
-import io.jarnetes.tests.support.UpstreamPrograms;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -20,19 +17,13 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/**
- * Real traffic through each add-on. Nothing can be pulled here, so the workers get images of the
- * same names, with the programs of {@code hack/lib/peers}.
- */
+/** Real traffic through each add-on, with {@link AddonImages}. */
 @Tag("workers")
 @Tag("turn-3")
 @ExtendWith(SharedLab.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AddonsTest {
-
-    private static final Path MANIFESTS =
-            Checkout.path("cluster/src/main/resources/io/jarnetes/cluster/workers");
 
     private static final String CURL = "curl -s --noproxy '*' --max-time 2 ";
 
@@ -75,9 +66,9 @@ class AddonsTest {
 
     @BeforeAll
     void start() {
-        provide("network-policy", "netpol", "worker-1", "worker-2");
-        provide("metrics-server", "metrics-server", "worker-2");
-        provide("ingress", "traefik", "worker-2");
+        provide("network-policy", "worker-1", "worker-2");
+        provide("metrics-server", "worker-2");
+        provide("ingress", "worker-2");
         // The API server reaches the Pods of worker-2 as with `up --workers`.
         lab.kubectl("cordon", "worker-1");
         for (String name : List.of("one", "two", "guest")) {
@@ -102,18 +93,10 @@ class AddonsTest {
         restartWith("");
     }
 
-    private void provide(String addon, String program, String... workers) {
-        Path file = UpstreamPrograms.folder().resolve(program + "/usr/bin/" + program);
-        if (!Files.exists(file)) {
-            return;
+    private void provide(String addon, String... workers) {
+        if (AddonImages.provide(addon, Stream.of(workers).map(lab::container).toList())) {
+            addons.add(addon);
         }
-        String image = "$(grep -o '[^ ]*@sha256:.*' '%s/%s.yaml')".formatted(MANIFESTS, addon);
-        for (String worker : workers) {
-            host.ok(
-                    "docker exec -i %s bash -c \"$(< src/test/testdata/workers/stand-in)\" - %s %s < '%s'"
-                            .formatted(lab.container(worker), image, program, file));
-        }
-        addons.add(addon);
     }
 
     private void restartWith(String names) {
