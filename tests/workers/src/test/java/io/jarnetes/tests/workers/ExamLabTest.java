@@ -32,28 +32,27 @@ class ExamLabTest {
 
     /** Scripts that succeed once an add-on works. */
     private static final Map<String, String> ADDON_CHECKS =
-            new TreeMap<>(
-                    Map.of(
-                            "ingress",
-                            """
-                            kubectl create ingress web --rule='/*=web:80' --class=traefik
-                            retry sh -c 'curl -m 2 "$(kubectl get ingress web -o jsonpath={.status..ip})" | grep Hello'
-                            """,
-                            "load-balancer",
-                            """
-                            kubectl expose deployment web --name=outside --port=80 --type=LoadBalancer
-                            retry sh -c 'curl -m 2 "$(kubectl get service outside -o jsonpath={.status..ip})" | grep Hello'
-                            """,
-                            "metrics-server",
-                            "retry kubectl top node controlplane && retry kubectl top node node01",
-                            "network-policy",
-                            """
-                            retry curl -m 2 controlplane:30080
-                            kubectl create -f - <<< '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: none}, spec: {podSelector: {}}}'
-                            retry sh -c 'curl -sSm 2 controlplane:30080 2>&1 | grep "timed out"'
-                            kubectl delete networkpolicy none
-                            retry curl -m 2 controlplane:30080
-                            """));
+            Map.of(
+                    "ingress",
+                    """
+                    kubectl create ingress web --rule='/*=web:80' --class=traefik
+                    retry sh -c 'curl -m 2 "$(kubectl get ingress web -o jsonpath={.status..ip})" | grep Hello'
+                    """,
+                    "load-balancer",
+                    """
+                    kubectl expose deployment web --name=outside --port=80 --type=LoadBalancer
+                    retry sh -c 'curl -m 2 "$(kubectl get service outside -o jsonpath={.status..ip})" | grep Hello'
+                    """,
+                    "metrics-server",
+                    "retry kubectl top node controlplane; retry kubectl top node node01",
+                    "network-policy",
+                    """
+                    retry curl -m 2 controlplane:30080
+                    kubectl create -f - <<< '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: none}, spec: {podSelector: {}}}'
+                    retry sh -c 'curl -sSm 2 controlplane:30080 2>&1 | grep "timed out"'
+                    kubectl delete networkpolicy none
+                    retry curl -m 2 controlplane:30080
+                    """);
 
     static Stream<Named<ThrowingConsumer<ExamLab>>> journeys() {
         return Scenarios.choose(
@@ -185,14 +184,13 @@ class ExamLabTest {
         lab.onHost(UP);
         List<String> nodes =
                 lab.onHost("docker compose ps -q controlplane node01").lines().toList();
-        List<String> addons =
-                ADDON_CHECKS.keySet().stream()
-                        .filter(name ->
-                                name.equals("load-balancer") || AddonImages.provide(name, nodes))
-                        .toList();
-        lab.onHost("ADDONS=%s %s".formatted(String.join(",", addons), UP));
+        Map<String, String> checks = new TreeMap<>(ADDON_CHECKS);
+        checks.keySet()
+                .removeIf(
+                        name -> !name.equals("load-balancer") && !AddonImages.provide(name, nodes));
+        lab.onHost("ADDONS=%s %s".formatted(String.join(",", checks.keySet()), UP));
         lab.inShell(WEB);
-        addons.forEach(addon -> lab.inShell(ADDON_CHECKS.get(addon)));
+        checks.values().forEach(lab::inShell);
         // The rest of what `up` gives its workers would be no default of kubeadm.
         assertThat(lab.inShell("kubectl get storageclasses,daemonsets -A -o name"))
                 .contains("kube-proxy")

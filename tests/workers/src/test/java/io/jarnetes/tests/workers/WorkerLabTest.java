@@ -179,6 +179,17 @@ class WorkerLabTest {
         assertThat(pods.ok("exec loaded-2 -- env")).contains("FROM=host");
     }
 
+    @Test
+    void anImageWithoutItsOtherPlatformsIsLoaded() {
+        String worker = "docker exec -i " + lab.container("worker-1");
+        lab.tools()
+                .ok(
+                        "%1$s bash < src/test/testdata/workers/sparse-index | %1$s worker load"
+                                .formatted(worker));
+        pods.create("sparse", "worker-1", "localhost/sparse:1", "imagePullPolicy: Never");
+        pods.awaitReady();
+    }
+
     /** The registry is a web server with files. containerd asks one on loopback without TLS. */
     @Test
     void anImageIsPulledFromARegistry() {
