@@ -5,9 +5,10 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.jarnetes.etcd.client.grpc.Endpoints;
 import io.jarnetes.etcd.client.grpc.MemberCall;
-import io.jarnetes.etcd.proto.ErrorTexts;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
+import io.jarnetes.etcd.rpc.wire.Code;
 import io.jarnetes.etcd.rpc.wire.Framing;
+import io.jarnetes.etcd.rpc.wire.Retries;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -15,11 +16,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Unary calls as futures, and the rules for repeating calls. */
+/** Unary calls as futures, which are repeated as {@link Retries} allows. */
 final class Calls {
     private static final int MAX_ATTEMPTS = 30;
-    private static final long FIRST_BACKOFF_MILLIS = 20;
-    private static final long MAX_BACKOFF_MILLIS = 500;
     private static final int ATTEMPTS_A_BACKOFF = 6;
 
     private final Endpoints endpoints;
@@ -55,19 +54,16 @@ final class Calls {
         return new RangeParts(endpoints, request, timeout);
     }
 
-    /**
-     * Whether a stream that ended with this status may be opened again. Like upstream, any failure
-     * that isn't temporary or specific to one member ends it for good.
-     */
+    /** Whether a stream that ended with this status may be opened again. */
     boolean mayReopen(Status status) {
-        return switch (status.getCode()) {
-            case UNAVAILABLE, INTERNAL, CANCELLED, OK, RESOURCE_EXHAUSTED -> !endpoints.isClosed();
-            default -> isForAnotherMember(status) && !endpoints.isClosed();
-        };
+        Code code = code(status);
+        return !endpoints.isClosed()
+                && (code == Code.RESOURCE_EXHAUSTED
+                        || Retries.mayReopen(code, status.getDescription(), endpoints.size()));
     }
 
-    private boolean isForAnotherMember(Status status) {
-        return ErrorTexts.LEARNER.equals(status.getDescription()) && endpoints.size() > 1;
+    private static Code code(Status status) {
+        return Code.of(status.getCode().value());
     }
 
     private <Q, R, T> CompletableFuture<T> start(Attempts<Q, R, T> attempts) {
@@ -149,15 +145,15 @@ final class Calls {
         }
 
         private void failed(Status status, boolean sent) {
-            long backoff =
-                    Math.min(
-                            MAX_BACKOFF_MILLIS,
-                            FIRST_BACKOFF_MILLIS << (made / ATTEMPTS_A_BACKOFF));
+            long backoff = Retries.pauseMillis(made / ATTEMPTS_A_BACKOFF);
             boolean timeIsLeft =
                     deadlineNanos - System.nanoTime() > TimeUnit.MILLISECONDS.toNanos(backoff);
             boolean again =
-                    (status.getCode() == Status.Code.UNAVAILABLE && (readOnly || !sent))
-                            || isForAnotherMember(status);
+                    Retries.mayRepeat(
+                            code(status),
+                            status.getDescription(),
+                            readOnly || !sent,
+                            endpoints.size());
             if (again && timeIsLeft && !endpoints.isClosed() && made < MAX_ATTEMPTS) {
                 endpoints.loop().schedule(this::next, backoff, TimeUnit.MILLISECONDS);
             } else {

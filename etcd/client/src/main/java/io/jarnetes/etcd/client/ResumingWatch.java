@@ -9,6 +9,7 @@ import io.jarnetes.etcd.proto.etcdserverpb.WatchProgressRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchResponse;
 import io.jarnetes.etcd.rpc.wire.Code;
+import io.jarnetes.etcd.rpc.wire.Retries;
 import io.jarnetes.etcd.rpc.wire.WatchPosition;
 import io.netty.channel.EventLoop;
 import java.util.ArrayList;
@@ -24,10 +25,6 @@ import org.jspecify.annotations.Nullable;
  * on to it.
  */
 final class ResumingWatch implements WatchClient.Watch {
-    private static final long FIRST_BACKOFF_MILLIS = 20;
-    private static final long MAX_BACKOFF_MILLIS = 1_000;
-    private static final int MAX_DOUBLINGS = 6;
-
     private final Calls calls;
     private final WatchOptions options;
     private final WatchListener listener;
@@ -171,11 +168,8 @@ final class ResumingWatch implements WatchClient.Watch {
             end(0, new EtcdException(status));
             return;
         }
-        long backoff = FIRST_BACKOFF_MILLIS << Math.min(failures++, MAX_DOUBLINGS);
         loop.schedule(
-                () -> run(this::open),
-                Math.min(backoff, MAX_BACKOFF_MILLIS),
-                TimeUnit.MILLISECONDS);
+                () -> run(this::open), Retries.pauseMillis(failures++), TimeUnit.MILLISECONDS);
     }
 
     private WatchCreateRequest createRequest() {

@@ -22,7 +22,7 @@ public enum ServerError {
     NOT_ENOUGH_STARTED_MEMBERS(
             "etcdserver: re-configuration failed due to not enough started members"),
     LEARNER_NOT_READY("etcdserver: can only promote a learner member which is in sync with leader"),
-    NO_LEADER("etcdserver: no leader"),
+    NO_LEADER(ErrorTexts.NO_LEADER),
     NOT_LEADER("etcdserver: not leader"),
     REQUEST_TOO_LARGE("etcdserver: request is too large"),
     NO_SPACE("etcdserver: mvcc: database space exceeded"),
@@ -48,8 +48,8 @@ public enum ServerError {
     BAD_MEMBER_URLS("etcdserver: given member URLs are invalid"),
     NOT_SUPPORTED_FOR_LEARNER(ErrorTexts.LEARNER),
     NOT_CAPABLE("etcdserver: not capable"),
-    USER_EMPTY("etcdserver: user name is empty"),
-    AUTH_OLD_REVISION("etcdserver: revision of auth store is old");
+    USER_EMPTY(ErrorTexts.USER_EMPTY),
+    AUTH_OLD_REVISION(ErrorTexts.OLD_AUTH_REVISION);
 
     private final String text;
 
