@@ -60,7 +60,7 @@ public final class ApiServer implements AutoCloseable {
     public static ApiServer start(ApiServerConfig config, Log log) throws IOException {
         return start(
                 config,
-                EtcdConnector::overGrpc,
+                (etcd, loops) -> EtcdConnector.overGrpc(etcd, loops, log),
                 new ServerTime(),
                 new LabSettings(),
                 log,

@@ -4,6 +4,7 @@ import io.jarnetes.apiserver.server.http.Loops;
 import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.apiserver.server.storage.Storage;
 import io.jarnetes.apiserver.server.storage.etcd.EtcdConnection;
+import io.jarnetes.base.log.Log;
 import io.jarnetes.base.tls.Followed;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.text.pem.Pem;
@@ -21,9 +22,9 @@ interface EtcdConnector {
     EtcdConnection connect(ApiServerConfig.Etcd etcd, Loops loops);
 
     /** Over gRPC, as the flags say. */
-    static EtcdConnection overGrpc(ApiServerConfig.Etcd etcd, Loops loops) {
+    static EtcdConnection overGrpc(ApiServerConfig.Etcd etcd, Loops loops, Log log) {
         return EtcdConnection.open(
-                etcd.endpoints(), Storage.keyPrefix(etcd.prefix()), tls(etcd), loops.group());
+                etcd.endpoints(), Storage.keyPrefix(etcd.prefix()), tls(etcd), loops.group(), log);
     }
 
     /** Follows the files, as upstream reads them for each connection. */

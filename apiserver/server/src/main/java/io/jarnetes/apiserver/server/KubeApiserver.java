@@ -73,7 +73,7 @@ public final class KubeApiserver implements Program {
             throws IOException {
         EtcdConnector connector =
                 (members, loops) -> {
-                    EtcdConnection connection = EtcdConnector.overGrpc(members, loops);
+                    EtcdConnection connection = EtcdConnector.overGrpc(members, loops, log);
                     // Connections for --etcd-servers-overrides keep their own endpoints.
                     return members.equals(config.etcd()) ? connected(connection) : connection;
                 };

@@ -122,6 +122,11 @@ final class Calls {
         }
 
         @Override
+        public boolean isRepeatable() {
+            return readOnly;
+        }
+
+        @Override
         public void onMessage(R response) {
             answer = response;
         }

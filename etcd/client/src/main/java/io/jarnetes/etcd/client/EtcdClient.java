@@ -1,6 +1,7 @@
 package io.jarnetes.etcd.client;
 
 import io.jarnetes.base.Futures;
+import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.client.grpc.Endpoints;
 import io.jarnetes.etcd.rpc.wire.Code;
 import io.netty.channel.EventLoopGroup;
@@ -30,6 +31,14 @@ public final class EtcdClient implements AutoCloseable {
         this.endpoints =
                 new Endpoints(config.endpoints(), config.tls(), config.keepAlive(), loops.next());
         this.calls = new Calls(endpoints, config.requestTimeout());
+    }
+
+    /**
+     * Sends calls only to members that can read this key, as long as there is one. Each member gets
+     * one such read a second.
+     */
+    public void avoidUnhealthyMembers(byte[] key, Log log) {
+        endpoints.probe(key, log);
     }
 
     /** Sends later calls to these members of the same cluster. */

@@ -203,6 +203,11 @@ final class ResumingWatch implements WatchClient.Watch {
         }
 
         @Override
+        public boolean isRepeatable() {
+            return true;
+        }
+
+        @Override
         public void onMessage(WatchResponse response) {
             if (!closed) {
                 run(() -> received(response));

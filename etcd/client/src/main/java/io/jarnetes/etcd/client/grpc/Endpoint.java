@@ -36,8 +36,14 @@ final class Endpoint {
         return address;
     }
 
-    boolean isDialing() {
-        return dialing;
+    Health.Grade grade() {
+        MemberConnection open = connection();
+        return open == null ? Health.Grade.UNPROVEN : open.health().grade();
+    }
+
+    /** Whether it may soon take calls, although it doesn't yet. */
+    boolean isComing() {
+        return dialing || grade() == Health.Grade.UNDECIDED;
     }
 
     /** Why the last attempt to connect failed; null if it didn't. */

@@ -1,14 +1,19 @@
 package io.jarnetes.etcd.client.grpc;
 
+import com.google.protobuf.ByteString;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.jarnetes.base.log.Log;
+import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
 import io.jarnetes.etcd.rpc.Deadlines;
+import io.jarnetes.etcd.rpc.wire.Retries;
 import io.netty.channel.EventLoop;
 import io.netty.handler.ssl.SslContext;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -16,7 +21,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each call to a member; the connected ones take turns.
+ * Gives each call to a member; the connected ones take turns. After {@link #probe}, only those with
+ * the best {@link Health.Grade} do.
  *
  * <p>While no member is connected, calls wait for the first one that is: a starting member accepts
  * connections long before it serves requests. They fail once every member has failed to connect.
@@ -24,12 +30,6 @@ import org.jspecify.annotations.Nullable;
 public final class Endpoints implements AutoCloseable {
     private static final Status CLOSED = Status.UNAVAILABLE.withDescription("the client is closed");
     private static final long CLOSE_MILLIS = 2_000;
-
-    /** The pause before a member is dialed again, while other members take the calls. */
-    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-    /** The pause before a member is dialed again, while no member is connected. */
-    private static final long SHORT_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     /**
      * How long streams wait for members that are still being dialed, once one is connected. Without
@@ -46,6 +46,8 @@ public final class Endpoints implements AutoCloseable {
     private volatile List<Endpoint> members;
     private final Queue<MemberCall<?, ?>> waiting = new ArrayDeque<>();
     private final Deadlines deadlines;
+    private @Nullable Prober prober;
+    private @Nullable Future<?> ticks;
     private @Nullable Future<?> nextLook;
     private boolean lookScheduled;
     private int turn;
@@ -87,6 +89,27 @@ public final class Endpoints implements AutoCloseable {
         });
     }
 
+    /** From now on, keeps all members connected, and avoids those that can't read this key. */
+    public void probe(byte[] key, Log log) {
+        RangeRequest request = RangeRequest.newBuilder().setKey(ByteString.copyFrom(key)).build();
+        onLoop(() -> {
+            prober = new Prober(this, request, log);
+            long millis = Health.TICK_MILLIS;
+            ticks = loop.scheduleWithFixedDelay(this::tick, millis, millis, TimeUnit.MILLISECONDS);
+        });
+    }
+
+    private void tick() {
+        if (prober != null) {
+            dial(System.nanoTime());
+            prober.tick(connections(), bestGrade() == Health.Grade.HEALTHY);
+        }
+    }
+
+    private List<MemberConnection> connections() {
+        return members.stream().map(Endpoint::connection).filter(Objects::nonNull).toList();
+    }
+
     private Endpoint endpoint(Address address) {
         return members.stream()
                 .filter(member -> member.address().equals(address))
@@ -114,12 +137,19 @@ public final class Endpoints implements AutoCloseable {
             @Nullable Q request,
             MemberCall.Options options,
             MemberCall.Listener<R> listener) {
-        MemberCall<Q, R> call =
-                new MemberCall<>(this, method, request, options, maxReceiveBytes, listener);
+        MemberCall<Q, R> call = newCall(method, request, options, listener);
         if (!onLoop(() -> add(call))) {
             call.close(CLOSED, false);
         }
         return call;
+    }
+
+    <Q, R> MemberCall<Q, R> newCall(
+            MethodDescriptor<Q, R> method,
+            @Nullable Q request,
+            MemberCall.Options options,
+            MemberCall.Listener<R> listener) {
+        return new MemberCall<>(this, method, request, options, maxReceiveBytes, listener);
     }
 
     /** Returns false if the loop has ended, which has closed all connections and their calls. */
@@ -160,8 +190,9 @@ public final class Endpoints implements AutoCloseable {
         if (connected && !was) {
             connectedAt = now;
         }
+        long pauseNanos = TimeUnit.MILLISECONDS.toNanos(Retries.redialMillis(connected, 0));
         for (int i = 0; i < members.size(); i++) {
-            members.get(i).dial(now, connected ? PAUSE_NANOS : SHORT_PAUSE_NANOS);
+            members.get(i).dial(now, pauseNanos);
         }
     }
 
@@ -173,13 +204,17 @@ public final class Endpoints implements AutoCloseable {
         }
         if (!call.method().getType().serverSendsOneMessage()
                 && now - connectedAt < PATIENCE_NANOS
-                && members.stream().anyMatch(Endpoint::isDialing)) {
+                && members.stream().anyMatch(Endpoint::isComing)) {
+            return false;
+        }
+        Health.Grade best = bestGrade();
+        if (best == Health.Grade.UNDECIDED) {
             return false;
         }
         for (int tried = 0; tried < members.size(); tried++) {
             MemberConnection connection = members.get(turn).connection();
             turn = (turn + 1) % members.size();
-            if (connection != null && connection.hasRoom()) {
+            if (connection != null && connection.hasRoom() && connection.health().grade() == best) {
                 connection.start(call, now);
                 return true;
             }
@@ -187,10 +222,22 @@ public final class Endpoints implements AutoCloseable {
         return false;
     }
 
+    private Health.Grade bestGrade() {
+        Health.Grade best = Health.Grade.UNPROVEN;
+        for (int i = 0; i < members.size(); i++) {
+            Health.Grade grade = members.get(i).grade();
+            best = grade.compareTo(best) > 0 ? grade : best;
+        }
+        return best;
+    }
+
     private void dialed() {
         Status first = members.getFirst().failure();
         if (first != null && members.stream().allMatch(member -> member.failure() != null)) {
             failAll(first);
+        }
+        if (prober != null) {
+            connections().forEach(prober::probeIfDue);
         }
         lookSoon();
     }
@@ -240,6 +287,9 @@ public final class Endpoints implements AutoCloseable {
         closed = true;
         Runnable end =
                 () -> {
+                    if (ticks != null) {
+                        ticks.cancel(false);
+                    }
                     deadlines.stop();
                     failAll(CLOSED);
                 };

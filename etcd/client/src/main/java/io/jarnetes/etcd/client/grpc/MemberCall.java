@@ -37,6 +37,11 @@ public final class MemberCall<Q, R> implements Deadlines.Timed {
          */
         void onClose(Status status, boolean sent);
 
+        /** Whether the caller begins this call again after UNAVAILABLE, even if it was sent. */
+        default boolean isRepeatable() {
+            return false;
+        }
+
         /**
          * A response of this size is arriving; 0 when none is.
          *
@@ -147,6 +152,10 @@ public final class MemberCall<Q, R> implements Deadlines.Timed {
 
     Map<String, String> metadata() {
         return options.metadata;
+    }
+
+    boolean isRepeatable() {
+        return listener.isRepeatable();
     }
 
     int stream() {

@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** One HTTP/2 connection to a member: writes its calls, and reads their responses. */
@@ -54,6 +55,7 @@ final class MemberConnection extends ChannelInboundHandlerAdapter implements Kee
     private final Deadlines deadlines;
     private final Silence silence;
     private final KeepAlive keepAlive;
+    private final Health health = new Health();
     private final Runnable sender = this::send;
 
     private boolean sendScheduled;
@@ -88,6 +90,25 @@ final class MemberConnection extends ChannelInboundHandlerAdapter implements Kee
     /** Whether it will never take a call again. */
     boolean isRetired() {
         return retired;
+    }
+
+    Address member() {
+        return member;
+    }
+
+    Health health() {
+        return health;
+    }
+
+    int nextStream() {
+        return nextStream;
+    }
+
+    /** Ends these calls with UNAVAILABLE. The member may still act on them. */
+    void giveUp(Predicate<MemberCall<?, ?>> which, String why) {
+        for (MemberCall<?, ?> call : calls.values().stream().filter(which).toList()) {
+            call.abort(member.unavailable("gave up waiting for", new IOException(why)));
+        }
     }
 
     boolean hasRoom() {
@@ -241,7 +262,7 @@ final class MemberConnection extends ChannelInboundHandlerAdapter implements Kee
         broken(cause);
     }
 
-    private void broken(Throwable cause) {
+    void broken(Throwable cause) {
         greeted.tryFailure(cause);
         List<MemberCall<?, ?>> open = List.copyOf(calls.values());
         calls.clear();
@@ -291,6 +312,10 @@ final class MemberConnection extends ChannelInboundHandlerAdapter implements Kee
             widenWindow(0, received);
             MemberCall<?, ?> call = calls.get(stream);
             if (call != null) {
+                // Events don't count: a member that can't send to its leader still gets them.
+                if (call.method().getType().clientSendsOneMessage()) {
+                    health.answered();
+                }
                 call.data(data, counted);
                 if (last) {
                     call.abort(GrpcStatus.of(ResponseStatus.missing()));

@@ -1,7 +1,9 @@
 package io.jarnetes.apiserver.server.storage.etcd;
 
+import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.client.EtcdClient;
 import io.jarnetes.etcd.client.EtcdClientConfig;
+import io.jarnetes.etcd.client.kv.Keys;
 import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.SslContext;
 import java.net.URI;
@@ -39,9 +41,12 @@ public final class EtcdConnection implements AutoCloseable {
             List<String> endpoints,
             String keyPrefix,
             @Nullable SslContext tls,
-            EventLoopGroup loops) {
+            EventLoopGroup loops,
+            Log log) {
         List<URI> urls = endpoints.stream().map(endpoint -> url(endpoint, tls != null)).toList();
         EtcdClient client = new EtcdClient(EtcdClientConfig.of(urls, tls), loops);
+        // Upstream's check for /readyz reads this key too, so a role in etcd is likely to cover it.
+        client.avoidUnhealthyMembers(Keys.utf8(keyPrefix + "health"), log);
         return new EtcdConnection(
                 new EtcdClientKv(client, keyPrefix), client::useEndpoints, client::close);
     }
