@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Test;
 
 /** What the built-in controllers do while a reset runs doesn't outlast it. */
 @Tag("e2e")
-@Tag("turn-5")
 @JarnetesTest(exclusive = true)
 @SuppressWarnings("NullAway.Init") // set before each test
 class ResetRacesTest {

@@ -17,6 +17,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/**
+ * A new folder in {@code challenges/} needs a line in {@code order.txt}, both languages and a
+ * {@code wrong.md}.
+ */
 class CatalogTest {
 
     private static final Path SOURCES = Checkout.path("challenges");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.jarnetes.tests.support.Tools;
+import io.jarnetes.tests.support.scenarios.LongTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,7 +29,7 @@ import org.w3c.dom.NodeList;
  * interface. All tests with containers depend on this module, so Maven starts them afterwards.
  */
 @Tag("console")
-@Tag("turn-4")
+@LongTest
 class BrowserTest {
 
     private static final String NODE =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.tests.support.TestPorts;
 import io.jarnetes.tests.support.Tools;
 import io.jarnetes.tests.support.labs.Containers;
+import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ import org.testcontainers.containers.BindMode;
  * engine.
  */
 @Tag("containers")
-@Tag("turn-3")
+@LongTest
 class ComposeTest {
 
     private static final List<String> MEMBERS =

@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.net.client.UrlClient;
 import io.jarnetes.tests.support.Eventually;
-import io.jarnetes.tests.support.Sample;
+import io.jarnetes.tests.support.Seeds;
 import io.jarnetes.tests.support.TestPorts;
 import io.jarnetes.tests.support.Tools;
 import io.jarnetes.tests.support.labs.Student;
 import io.jarnetes.tests.support.labs.WorkshopPorts;
+import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * lines say.
  */
 @Tag("containers")
-@Tag("turn-2")
+@LongTest
 @SuppressWarnings("NullAway.Init") // set before all tests
 class FirstStartTest {
 
@@ -254,7 +255,7 @@ class FirstStartTest {
     }
 
     static Stream<Named<Runnable>> otherLabs() {
-        return Sample.of(
+        return Seeds.pick(
                 "labs",
                 1,
                 Stream.<Named<Runnable>>of(

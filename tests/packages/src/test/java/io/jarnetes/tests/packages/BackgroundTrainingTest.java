@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.tests.support.Checkout;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Tools;
+import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * are trained, which at the lowest priority would have to wait for all other tests.
  */
 @Tag("scripts")
-@Tag("turn-5")
+@LongTest
 @EnabledOnOs(OS.LINUX)
 @EnabledOnJre(value = JRE.JAVA_25, disabledReason = "other JVMs get no caches")
 class BackgroundTrainingTest {

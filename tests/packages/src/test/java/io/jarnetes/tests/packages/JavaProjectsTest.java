@@ -2,7 +2,7 @@ package io.jarnetes.tests.packages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.tests.support.Sample;
+import io.jarnetes.tests.support.Seeds;
 import io.jarnetes.tests.support.Tools;
 import io.jarnetes.tests.support.scenarios.Scenario;
 import io.jarnetes.tests.support.scenarios.ScenarioTest;
@@ -25,7 +25,15 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The Maven artifacts of {@code hack/package}, in the examples and in other users' projects. */
+/**
+ * The Maven artifacts of {@code hack/package}, in the examples and in other users' projects.
+ *
+ * <p>It builds the projects in {@code testing/examples}, which aren't modules. It also resolves
+ * projects with and without our dependency and compares their versions, and runs the guide's
+ * project beside Testcontainers, jetcd and Mockito. Only the guide's first project is built in
+ * every run; the others are scenarios. The seed picks a part to remove from the operator, whose
+ * tests must then fail, and a version conflict, which the printed BOM must cure.
+ */
 @Tag("packages")
 class JavaProjectsTest {
 
@@ -168,7 +176,7 @@ class JavaProjectsTest {
     }
 
     private static Stream<String> classOrders() {
-        return Sample.of("Quarkus's classes", 1, Stream.of("alphabetical", "reversealphabetical"));
+        return Seeds.pick("Quarkus's classes", 1, Stream.of("alphabetical", "reversealphabetical"));
     }
 
     /** The classes differ in the order of their annotations; the first starts the application. */
@@ -195,7 +203,7 @@ class JavaProjectsTest {
     private static Stream<Damage> damage() throws IOException {
         // The report's last line is the denied request.
         String denied = outputsInTheGuide().getLast().lines().toList().getLast();
-        return Sample.of(
+        return Seeds.pick(
                 "damaged operators",
                 1,
                 Stream.of(
@@ -318,7 +326,7 @@ class JavaProjectsTest {
     }
 
     private static Stream<String> versions() {
-        return Sample.of(
+        return Seeds.pick(
                 "users' versions",
                 1,
                 Stream.of(
@@ -335,7 +343,7 @@ class JavaProjectsTest {
     }
 
     private static Stream<String> conflicts() {
-        return Sample.of(
+        return Seeds.pick(
                 "version conflicts",
                 1,
                 Stream.of(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.tests.support.Checkout;
 import io.jarnetes.tests.support.Tools;
 import io.jarnetes.tests.support.UpstreamPrograms;
+import io.jarnetes.tests.support.scenarios.LongTest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Every program, and every way to start one, on a JDK that is newer than the one we tune for. */
 @Tag("scripts")
-@Tag("turn-1")
+@LongTest
 class NewerJdkTest {
 
     @TempDir Path dir;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.tests.support.Checkout;
 import io.jarnetes.tests.support.Tools;
 import io.jarnetes.tests.support.labs.Guide;
+import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The result of {@code hack/package} runs without an installed Java, from any folder. */
 @Tag("packages")
-@Tag("turn-2")
+@LongTest
 class PackageTest {
 
     @TempDir Path dir;

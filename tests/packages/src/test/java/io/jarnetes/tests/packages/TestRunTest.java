@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.tests.support.Checkout;
 import io.jarnetes.tests.support.Tools;
+import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** How {@code hack/test} chooses, runs and counts tests, in a small project below our root POM. */
 @Tag("scripts")
-@Tag("turn-4")
+@LongTest
 class TestRunTest {
 
     private static final String POM =
@@ -109,24 +110,24 @@ class TestRunTest {
     }
 
     @Test
-    void theSampleChoosesOneTurnAndAChangedTestAddsItsOwn() throws IOException {
-        String tags = "@" + "Tag(\"slow\")\n@" + "Tag(\"turn-2\")\n";
-        write("high/src/test/java/LongTest.java", tags);
-        assertThat(run("hack/test --list --test LongTest").output()).isEqualTo("slow high\n");
-        String turns =
-                """
-                . hack/lib/test/suites; echo %s > changes
-                for seed in {1..50}; do turns_of $seed changes | paste -s -d ,; done | sort -u
-                """;
-        assertThat(run(turns.formatted("high/src/test/java/GoneTest.java")).output().lines())
-                .containsExactly("turn-1", "turn-2", "turn-3", "turn-4", "turn-5");
-        assertThat(run(turns.formatted("high/src/test/java/LongTest.java")).output().lines())
-                .containsExactly(
-                        "turn-1,turn-2",
-                        "turn-2",
-                        "turn-2,turn-3",
-                        "turn-2,turn-4",
-                        "turn-2,turn-5");
+    void aLongTestIsAScenario() throws IOException {
+        write("high/src/test/java/SlowTest.java", "@" + "Tag(\"slow\")\n@" + "LongTest\n");
+        assertThat(run("hack/test --list --scenarios").output()).isEqualTo("slow high\n");
+    }
+
+    @Test
+    void aLongTestThatWasNotChosenDoesNotCountAsSkipped() throws IOException {
+        String counts = "[INFO] Tests run: %d, Failures: 0, Errors: 0, Skipped: %d";
+        String ofClass = counts + ", Time elapsed: 0.1 s -- in a.%s\n";
+        write(
+                "maven-integration.log",
+                ofClass.formatted(3, 3, "ATest")
+                        + ofClass.formatted(2, 1, "BTest")
+                        + counts.formatted(5, 4)
+                        + "\n");
+        write("scenarios", "left_out\traft: ATest\nstarred\traft: BTest\n");
+        assertThat(run("logs=.; . hack/lib/test/report; print_totals").output())
+                .endsWith("1 passed, 0 failed, 1 skipped\n");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.jarnetes.tests.platforms;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.tests.support.UpstreamPrograms;
+import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ import org.testcontainers.containers.GenericContainer;
 
 /** Windows' Java, under Wine. */
 @Tag("platforms")
-@Tag("turn-1")
+@LongTest
 @SuppressWarnings("NullAway.Init") // set before all tests
 class WineTest {
 

@@ -1,5 +1,6 @@
 package io.jarnetes.tests.support;
 
+import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -7,9 +8,10 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 
 /**
- * The seeds of randomized tests. The first tier always begins at seed 1. With {@code
- * -Dsample=SEED}, the {@link Sample} chooses another block of seeds, and {@code -Dsample=all} runs
- * all blocks. {@code -Dseed=N} replays one seed, and {@code -Drounds=N} runs that many from there.
+ * The random inputs of a test; they never decide whether it runs. The first tier always begins at
+ * seed 1. With {@code -Dsample=SEED}, the {@link Sample} chooses another block of seeds, and {@code
+ * -Dsample=all} runs all blocks. {@code -Dseed=N} replays one seed, and {@code -Drounds=N} runs
+ * that many from there.
  */
 public final class Seeds {
 
@@ -55,15 +57,34 @@ public final class Seeds {
      */
     public static LongStream block(String name, int count, int all) {
         Long given = Long.getLong("seed");
-        int rounds =
-                Integer.getInteger("rounds", given == null ? Sample.rounds(name, count, all) : 1);
-        long first = given == null ? 1 + (long) count * Sample.choice(name, all / count) : given;
+        int rounds = Integer.getInteger("rounds", given == null ? rounds(name, count, all) : 1);
+        long first =
+                given == null
+                        ? 1 + (long) count * Sample.choice(Sample.seed(), name, all / count)
+                        : given;
         return LongStream.range(first, first + rounds);
+    }
+
+    /**
+     * At most {@code size} of a test's inputs, such as versions of etcd, in their order.
+     *
+     * @param name makes this choice independent of others
+     */
+    public static <T> Stream<T> pick(String name, int size, Stream<T> inputs) {
+        List<T> all = inputs.toList();
+        return Sample.of(Sample.seed(), name, rounds(name, size, all.size()), all).stream();
+    }
+
+    /** How many rounds a test runs: {@code usual}, unless the sample is {@code all}. */
+    public static int rounds(String name, int usual, int all) {
+        int rounds = Sample.seed().equals(Sample.ALL) ? all : Math.min(usual, all);
+        RunFile.LEFT_OUT.add((all - rounds) + " " + name);
+        return rounds;
     }
 
     /** Runs once, with any seed that the sample chooses. A failure names the seed. */
     public static void run(ThrowingConsumer<Long> test) {
-        long seed = Long.getLong("seed", Sample.choice("run", Integer.MAX_VALUE));
+        long seed = Long.getLong("seed", Sample.choice(Sample.seed(), "run", Integer.MAX_VALUE));
         try {
             test.accept(seed);
         } catch (Throwable e) {

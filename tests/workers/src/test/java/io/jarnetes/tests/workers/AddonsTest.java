@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.jarnetes.tests.support.Tools;
+import io.jarnetes.tests.support.scenarios.LongTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,9 +18,14 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Real traffic through each add-on, with {@link AddonImages}. */
+/**
+ * Real traffic through each add-on, with {@link AddonImages}.
+ *
+ * <p>An add-on without its program is skipped. The seed chooses whether {@code hack/test} builds
+ * metrics-server or kube-network-policies, and Traefik needs micromamba.
+ */
 @Tag("workers")
-@Tag("turn-3")
+@LongTest
 @ExtendWith(SharedLab.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

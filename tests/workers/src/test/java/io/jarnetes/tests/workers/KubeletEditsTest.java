@@ -25,6 +25,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Plays {@link EditTable} under the real kubelet of the exam lab. With {@code -Drewrite=true}, it
  * records the answers that differ.
+ *
+ * <p>{@code UpEditsTest} replays the answers on {@code up}. In both, {@code -Dedit=PATTERN} chooses
+ * edits by name.
  */
 @Tag("workers")
 class KubeletEditsTest {

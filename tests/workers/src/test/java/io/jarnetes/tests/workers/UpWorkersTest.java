@@ -14,6 +14,7 @@ import io.jarnetes.pki.JoinFiles;
 import io.jarnetes.tests.support.Jar;
 import io.jarnetes.tests.support.TestPorts;
 import io.jarnetes.tests.support.Tools;
+import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The life of one cluster of {@code up --workers}, in a network without a way out. */
 @Tag("workers")
-@Tag("turn-3")
+@LongTest
 class UpWorkersTest {
 
     private static final String CURL = "curl -s --noproxy '*' --max-time 5 ";

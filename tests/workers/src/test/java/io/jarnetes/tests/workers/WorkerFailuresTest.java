@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.tests.support.Tools;
 import io.jarnetes.tests.support.labs.Containers;
+import io.jarnetes.tests.support.scenarios.LongTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -19,7 +20,7 @@ import org.testcontainers.containers.GenericContainer;
 
 /** Breaks worker-2 or the control plane. After each test, the worker's Pod must answer again. */
 @Tag("workers")
-@Tag("turn-3")
+@LongTest
 @ExtendWith(SharedLab.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WorkerFailuresTest {

@@ -11,7 +11,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Salvage keeps its {@link SalvagePromises} on our own files. */
+/**
+ * Salvage keeps its {@link SalvagePromises} on our own files.
+ *
+ * <p>It writes a known history, with failed transactions and uncommitted WAL entries, and salvages
+ * copies with different damage. What is certain must have been stored, what is on an intact page
+ * must be found, and an outdated value must be marked.
+ */
 @Tag("slow")
 class SalvagePropertyTest {
     @TestFactory

@@ -22,7 +22,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Salvage keeps its {@link SalvagePromises} on the files of upstream's etcd after kill -9. */
+/**
+ * Salvage keeps its {@link SalvagePromises} on the files of upstream's etcd after kill -9.
+ *
+ * <p>The pages of these files can differ between runs of one seed.
+ */
 @Tag("exchange")
 class UpstreamSalvageTest {
     private static final List<String> VERSIONS = List.of("3.4.23", "3.5.30", "3.6", "3.7");

@@ -9,7 +9,8 @@ import io.jarnetes.etcd.ctl.exchange.Server;
 import io.jarnetes.etcd.ctl.exchange.ServerProgram;
 import io.jarnetes.etcd.ctl.transcript.EtcdctlTranscriptTest;
 import io.jarnetes.etcd.ctl.transcript.Play;
-import io.jarnetes.tests.support.Sample;
+import io.jarnetes.tests.support.Seeds;
+import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** This project's etcdctl and upstream's must print the same about upstream's members. */
 @Tag("exchange")
-@Tag("turn-5")
+@LongTest
 class EtcdctlExchangeTest {
     /** The files for which 3.4 prints the same as 3.5. */
     private static final Set<String> OLD_THEMES = Set.of("keys", "leases", "txn");
@@ -41,7 +42,7 @@ class EtcdctlExchangeTest {
     @TempDir Path folder;
 
     static Stream<Arguments> themes() {
-        return EtcdctlTranscriptTest.names().flatMap(name -> Sample.of(name, 1, versions(name)));
+        return EtcdctlTranscriptTest.names().flatMap(name -> Seeds.pick(name, 1, versions(name)));
     }
 
     private static Stream<Arguments> versions(String name) {

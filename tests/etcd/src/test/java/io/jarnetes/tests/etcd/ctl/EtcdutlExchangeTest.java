@@ -8,6 +8,7 @@ import io.jarnetes.etcd.ctl.exchange.Server;
 import io.jarnetes.etcd.ctl.exchange.ServerProgram;
 import io.jarnetes.etcd.ctl.exchange.Servers;
 import io.jarnetes.etcd.ctl.exchange.Tool;
+import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares this project's etcdutl with upstream's on the same files. */
 @Tag("exchange")
-@Tag("turn-2")
+@LongTest
 @Execution(ExecutionMode.CONCURRENT)
 class EtcdutlExchangeTest {
     private static final int STEPS = 80;

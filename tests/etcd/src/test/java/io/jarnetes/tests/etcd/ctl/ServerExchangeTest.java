@@ -7,8 +7,9 @@ import io.jarnetes.etcd.ctl.exchange.Place;
 import io.jarnetes.etcd.ctl.exchange.Server;
 import io.jarnetes.etcd.ctl.exchange.ServerProgram;
 import io.jarnetes.etcd.ctl.exchange.Servers;
-import io.jarnetes.tests.support.Sample;
+import io.jarnetes.tests.support.Seeds;
 import io.jarnetes.tests.support.TestPorts;
+import io.jarnetes.tests.support.scenarios.LongTest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A data directory is passed from one implementation to the other and back, with all its data. */
 @Tag("exchange")
-@Tag("turn-3")
+@LongTest
 @Execution(ExecutionMode.CONCURRENT)
 class ServerExchangeTest {
     private static final int STEPS = 60;
@@ -85,7 +86,7 @@ class ServerExchangeTest {
                 }
             }
         }
-        return Sample.of("ways", 8, ways.stream());
+        return Seeds.pick("ways", 8, ways.stream());
     }
 
     @ParameterizedTest
@@ -167,7 +168,7 @@ class ServerExchangeTest {
     }
 
     static Stream<Arguments> clusters() {
-        return Sample.of(
+        return Seeds.pick(
                 "clusters",
                 2,
                 Stream.of(
@@ -214,7 +215,7 @@ class ServerExchangeTest {
     }
 
     static Stream<Arguments> longLogs() {
-        return Sample.of(
+        return Seeds.pick(
                 "longLogs",
                 1,
                 Stream.of(

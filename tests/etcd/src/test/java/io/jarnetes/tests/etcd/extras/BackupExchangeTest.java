@@ -12,7 +12,7 @@ import io.jarnetes.etcd.extras.EtcdExtras;
 import io.jarnetes.etcd.extras.EtcdctlV2;
 import io.jarnetes.tests.etcd.ctl.Contents;
 import io.jarnetes.tests.etcd.ctl.DirectoryCheck;
-import io.jarnetes.tests.support.Sample;
+import io.jarnetes.tests.support.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ class BackupExchangeTest {
     @TempDir Path folder;
 
     static Stream<Arguments> backups() {
-        return Sample.of(
+        return Seeds.pick(
                 "backups",
                 3,
                 Stream.of(

@@ -12,7 +12,8 @@ import io.jarnetes.etcd.ctl.transcript.EtcdctlTranscriptTest;
 import io.jarnetes.etcd.ctl.transcript.Play;
 import io.jarnetes.etcd.extras.EtcdExtras;
 import io.jarnetes.etcd.extras.EtcdctlV2;
-import io.jarnetes.tests.support.Sample;
+import io.jarnetes.tests.support.Seeds;
+import io.jarnetes.tests.support.scenarios.LongTest;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * must print the same about both implementations' members.
  */
 @Tag("exchange")
-@Tag("turn-5")
+@LongTest
 class EtcdctlV2ExchangeTest {
     private static final Path COMMANDS = Path.of("src/test/testdata/etcdctl-v2");
 
@@ -46,7 +47,7 @@ class EtcdctlV2ExchangeTest {
     }
 
     static Stream<Arguments> themes() {
-        return Sample.of(
+        return Seeds.pick(
                 "themes",
                 3,
                 Stream.of(

@@ -7,6 +7,7 @@ import io.jarnetes.tests.etcd.mixed.cluster.Settings;
 import io.jarnetes.tests.etcd.mixed.cluster.Upstream;
 import io.jarnetes.tests.etcd.mixed.history.Load;
 import io.jarnetes.tests.support.Seeds;
+import io.jarnetes.tests.support.scenarios.LongTest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * again.
  */
 @Tag("cluster")
-@Tag("turn-1")
+@LongTest
 final class KilledMembersPeersTest {
     private static final int ROUNDS = 4;
 

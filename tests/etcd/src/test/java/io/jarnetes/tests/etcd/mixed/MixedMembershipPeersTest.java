@@ -9,7 +9,7 @@ import io.jarnetes.tests.etcd.mixed.cluster.Node;
 import io.jarnetes.tests.etcd.mixed.cluster.PeerTls;
 import io.jarnetes.tests.etcd.mixed.cluster.Settings;
 import io.jarnetes.tests.etcd.mixed.cluster.Upstream;
-import io.jarnetes.tests.support.Sample;
+import io.jarnetes.tests.support.Seeds;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -32,7 +32,7 @@ final class MixedMembershipPeersTest {
      * TLS between peers.
      */
     static Stream<Arguments> comers() {
-        return Sample.of(
+        return Seeds.pick(
                 "comers",
                 2,
                 Stream.of(

@@ -12,7 +12,8 @@ import io.jarnetes.tests.etcd.mixed.cluster.PeerTls;
 import io.jarnetes.tests.etcd.mixed.cluster.Settings;
 import io.jarnetes.tests.etcd.mixed.cluster.Upstream;
 import io.jarnetes.tests.support.Eventually;
-import io.jarnetes.tests.support.Sample;
+import io.jarnetes.tests.support.Seeds;
+import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * implementation.
  */
 @Tag("cluster")
-@Tag("turn-5")
+@LongTest
 @Execution(ExecutionMode.CONCURRENT)
 final class MixedSnapshotPeersTest {
     private static final int WRITES = 60;
@@ -54,7 +55,7 @@ final class MixedSnapshotPeersTest {
     }
 
     static Stream<Arguments> sides() {
-        return Sample.of(
+        return Seeds.pick(
                 "sides",
                 3,
                 Stream.of(

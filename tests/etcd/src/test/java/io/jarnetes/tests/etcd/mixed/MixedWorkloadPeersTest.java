@@ -6,8 +6,8 @@ import io.jarnetes.tests.etcd.mixed.cluster.Cluster;
 import io.jarnetes.tests.etcd.mixed.cluster.Implementation;
 import io.jarnetes.tests.etcd.mixed.cluster.Settings;
 import io.jarnetes.tests.etcd.mixed.cluster.Upstream;
-import io.jarnetes.tests.support.Sample;
 import io.jarnetes.tests.support.Seeds;
+import io.jarnetes.tests.support.scenarios.LongTest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** After any mix of client requests, members of both implementations must have the same data. */
 @Tag("cluster")
-@Tag("turn-3")
+@LongTest
 final class MixedWorkloadPeersTest {
     private static final int STEPS = 150;
     private static final int STEPS_AFTER = 20;
@@ -27,7 +27,7 @@ final class MixedWorkloadPeersTest {
     @TempDir private Path dir;
 
     static Stream<Arguments> clusters() {
-        return Sample.of(
+        return Seeds.pick(
                 "clusters",
                 2,
                 Stream.of(

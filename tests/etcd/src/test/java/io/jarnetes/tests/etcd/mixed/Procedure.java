@@ -7,7 +7,7 @@ import io.jarnetes.tests.etcd.mixed.cluster.Cluster;
 import io.jarnetes.tests.etcd.mixed.cluster.Endpoint;
 import io.jarnetes.tests.etcd.mixed.cluster.Node;
 import io.jarnetes.tests.support.Eventually;
-import io.jarnetes.tests.support.Sample;
+import io.jarnetes.tests.support.Seeds;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +31,7 @@ final class Procedure {
     }
 
     void run(String name) {
-        List<String> interrupted = Sample.of(name, 2, steps.keySet().stream()).toList();
+        List<String> interrupted = Seeds.pick(name, 2, steps.keySet().stream()).toList();
         steps.forEach((step, work) -> {
             try {
                 work.execute();

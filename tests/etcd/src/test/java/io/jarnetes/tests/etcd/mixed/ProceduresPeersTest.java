@@ -14,7 +14,7 @@ import io.jarnetes.tests.etcd.mixed.cluster.PeerTls;
 import io.jarnetes.tests.etcd.mixed.cluster.Settings;
 import io.jarnetes.tests.etcd.mixed.cluster.Upstream;
 import io.jarnetes.tests.support.Eventually;
-import io.jarnetes.tests.support.Sample;
+import io.jarnetes.tests.support.Seeds;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -42,7 +42,7 @@ final class ProceduresPeersTest {
     @TempDir private Path dir;
 
     static Stream<Arguments> versions() {
-        return Sample.of(
+        return Seeds.pick(
                 "versions",
                 1,
                 Stream.of(
@@ -116,7 +116,7 @@ final class ProceduresPeersTest {
     }
 
     static Stream<Implementation> newcomers() {
-        return Sample.of("newcomers", 1, Stream.of(JAVA, GO));
+        return Seeds.pick("newcomers", 1, Stream.of(JAVA, GO));
     }
 
     /** The log is so short that the newcomer needs a snapshot. */

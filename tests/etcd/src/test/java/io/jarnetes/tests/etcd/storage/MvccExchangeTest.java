@@ -19,6 +19,7 @@ import io.jarnetes.etcd.storage.mvcc.RangeOptions;
 import io.jarnetes.etcd.storage.mvcc.kv.KeyRange;
 import io.jarnetes.etcd.storage.mvcc.kv.KeyValue;
 import io.jarnetes.tests.support.UpstreamPrograms;
+import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -38,7 +39,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Our store on db files of real etcds, and real etcds on ours. */
 @Tag("exchange")
-@Tag("turn-5")
+@LongTest
 class MvccExchangeTest {
     private static final Base64.Decoder BASE64 = Base64.getDecoder();
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.launcher.ControlPlane;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.tests.support.Sample;
+import io.jarnetes.tests.support.Seeds;
 import io.jarnetes.tests.support.UpstreamPrograms;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -40,7 +40,7 @@ class Fabric8Test {
     }
 
     static Stream<String> versions() {
-        return Sample.of("fabric8's versions", 1, Stream.of("6.13.5", "7.9.0", "8.0.0"));
+        return Seeds.pick("fabric8's versions", 1, Stream.of("6.13.5", "7.9.0", "8.0.0"));
     }
 
     @ParameterizedTest

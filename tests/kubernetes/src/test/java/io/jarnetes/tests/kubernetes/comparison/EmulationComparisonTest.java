@@ -1,6 +1,6 @@
 package io.jarnetes.tests.kubernetes.comparison;
 
-import io.jarnetes.tests.support.Sample;
+import io.jarnetes.tests.support.Seeds;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +76,7 @@ class EmulationComparisonTest {
                         "--feature-gates=DynamicResourceAllocation=true",
                         "--runtime-config=resource.k8s.io/v1beta1,resource.k8s.io/v1beta2,storage.k8s.io/v1beta1=true,batch/v1/cronjobs=false",
                         "--emulation-forward-compatible");
-        return Sample.of(
+        return Seeds.pick(
                 "emulation comparisons",
                 1,
                 Stream.of(

@@ -24,7 +24,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** After an export's steps, all that vanished is back as it was written, or named in a note. */
+/**
+ * After an export's steps, all that vanished is back as it was written, or named in a note.
+ *
+ * <p>Each seed builds a random graph of owners, namespaces, custom resources and volumes, deletes a
+ * part, and follows the export, often while the deletion is under way. Every disk that existed
+ * before the first step must survive. The cases are {@code jarnetes} and {@code upstream}; {@code
+ * -Dseed=1 -Drounds=100} runs 100 seeds on one cluster.
+ */
 @Tag("kubernetes")
 class ExportPropertyTest {
     /** Seeds run side by side, because they mostly wait for controllers. */

@@ -7,7 +7,6 @@ import io.jarnetes.base.Invocation;
 import io.jarnetes.inspect.export.Export;
 import io.jarnetes.launcher.cli.RegistryCommand;
 import io.jarnetes.tests.support.Eventually;
-import io.jarnetes.tests.support.Sample;
 import io.jarnetes.tests.support.UpstreamPrograms;
 import io.jarnetes.tests.support.scenarios.Scenario;
 import io.jarnetes.tests.support.scenarios.ScenarioTest;
@@ -31,7 +30,13 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Upstream's programs write, delete and take back objects, in protobuf and encrypted. */
+/**
+ * Upstream's programs write, delete and take back objects, in protobuf and encrypted.
+ *
+ * <p>Each job of {@code testdata/recovery/jobs.sh} installs an application twice, deletes or
+ * changes one copy, and runs the commands that {@code registry export} prints. Both copies must be
+ * equal then, and after each further deployment.
+ */
 @Tag("kubernetes")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // set before all tests
@@ -198,14 +203,12 @@ class ExportTest {
         registry(file, "export ns/shop --secrets --output-dir=" + dir.resolve("shop"));
         step("shop", "hit", "sh -e " + file);
         assertThat(cluster.kubectl(KEPT)).isEqualTo(kept);
-        if (Sample.rounds("undo of all types", 0, 1) > 0) {
-            cluster.etcdctl("snapshot save " + dir.resolve("backup.db"));
-            cluster.kubectl(SHOP + "set env deploy/web sts/db ds/logs cj/nightly BAD=1");
-            registry(file, "export ns/shop --secrets --output-dir=" + dir.resolve("undo"));
-            step("shop", "hit", "sh -e " + file);
-            assertThat(cluster.kubectl(KEPT)).isEqualTo(kept);
-            assertThat(step("shop", "hit", "cat $DIR/undo/parts/*.before")).contains("\"BAD\"");
-        }
+        cluster.etcdctl("snapshot save " + dir.resolve("backup.db"));
+        cluster.kubectl(SHOP + "set env deploy/web sts/db ds/logs cj/nightly BAD=1");
+        registry(file, "export ns/shop --secrets --output-dir=" + dir.resolve("undo"));
+        step("shop", "hit", "sh -e " + file);
+        assertThat(cluster.kubectl(KEPT)).isEqualTo(kept);
+        assertThat(step("shop", "hit", "cat $DIR/undo/parts/*.before")).contains("\"BAD\"");
     }
 
     /** With its old owner's UID, the garbage collector would delete the object again. */

@@ -8,6 +8,7 @@ import static io.jarnetes.tests.kubernetes.exchange.UpstreamProgram.SCHEDULER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.tests.support.UpstreamPrograms;
+import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Upstream's programs and ours take turns in one cluster, and continue each other's work. */
 @Tag("kubernetes")
-@Tag("turn-3")
+@LongTest
 class KubernetesExchangeTest {
 
     private static final String JSON = "application/json";

@@ -19,7 +19,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whatever users do, our controllers and scheduler come to rest, and have missed nothing. */
+/**
+ * Whatever users do, our controllers and scheduler come to rest, and have missed nothing.
+ *
+ * <p>It plays random requests with a clock that only the test moves. Once all have settled, no
+ * queue may work, no object may change, even after a restart, and no PV or PVC may have been taken
+ * from its user. A seed takes one or two seconds, and a failure prints its history.
+ */
 @Tag("slow")
 class HistoriesTest {
 

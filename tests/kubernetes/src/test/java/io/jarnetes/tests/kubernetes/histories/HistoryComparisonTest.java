@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.tests.kubernetes.histories.Action.Request;
 import io.jarnetes.tests.support.Seeds;
+import io.jarnetes.tests.support.scenarios.LongTest;
 import io.jarnetes.text.flags.FlagException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * take shows as a difference after a later request.
  */
 @Tag("kubernetes")
-@Tag("turn-5")
+@LongTest
 class HistoryComparisonTest {
 
     /** Enough for Pods to end, for a namespace to be emptied, and for the binder's next round. */

@@ -27,6 +27,9 @@ import tools.jackson.databind.JsonNode;
  * Does each kind of damage in {@code damage.txt} to a cluster of its own, and repairs it with the
  * commands that {@code status} prints. With {@code -Drecord=true}, it also writes the transcripts
  * that the first tier replays.
+ *
+ * <p>Each is tried with and without a restart. Afterwards, a new Deployment must become ready, and
+ * the old objects must be there.
  */
 @Tag("kubernetes")
 class DamageTest {

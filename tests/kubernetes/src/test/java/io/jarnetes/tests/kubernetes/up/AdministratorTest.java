@@ -14,6 +14,7 @@ import io.jarnetes.launcher.cli.StopCommand;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Jar;
 import io.jarnetes.tests.support.Tools;
+import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The exercises of a course for administrators, one after the other, on one detached cluster. */
 @Tag("kubernetes")
-@Tag("turn-3")
+@LongTest
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @SuppressWarnings("NullAway.Init") // set before all tests
 class AdministratorTest {

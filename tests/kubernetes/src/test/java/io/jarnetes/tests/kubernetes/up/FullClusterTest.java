@@ -11,8 +11,9 @@ import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.tests.support.Checkout;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Jar;
-import io.jarnetes.tests.support.Sample;
+import io.jarnetes.tests.support.Seeds;
 import io.jarnetes.tests.support.Tools;
+import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,9 +40,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A cluster with a heap of 256 MiB is filled, killed, started again and cleaned up. */
+/**
+ * A cluster with a heap of 256 MiB is filled, killed, started again and cleaned up. {@code
+ * -Dfiller=PATTERN} chooses by the names of fillers and collectors.
+ */
 @Tag("kubernetes")
-@Tag("turn-2")
+@LongTest
 @Timeout(1200)
 class FullClusterTest {
     private static final String FULL = "memory is nearly full";
@@ -101,9 +105,9 @@ class FullClusterTest {
                 Stream.of(Filler.values())
                         .flatMap(filler ->
                                 Stream.of(Collector.values()).map(each -> new Case(filler, each)));
-        String wanted = System.getProperty("case", "");
+        String wanted = System.getProperty("filler", "");
         return wanted.isEmpty()
-                ? Sample.of("full clusters", 1, all)
+                ? Seeds.pick("full clusters", 1, all)
                 : all.filter(each -> Pattern.compile(wanted).matcher(each.toString()).find());
     }
 

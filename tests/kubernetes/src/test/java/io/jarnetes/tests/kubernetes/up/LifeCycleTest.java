@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.tests.support.Jar;
 import io.jarnetes.tests.support.Tools;
+import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** How {@code up} starts, stops, survives kills and reports errors, as a process. */
 @Tag("kubernetes")
-@Tag("turn-5")
+@LongTest
 class LifeCycleTest {
 
     @TempDir Path dir;

@@ -12,6 +12,7 @@ import io.jarnetes.net.client.WholeResponse;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Jar;
 import io.jarnetes.tests.support.Tools;
+import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +37,7 @@ import tools.jackson.databind.json.JsonMapper;
  * routes.
  */
 @Tag("kubernetes")
-@Tag("turn-5")
+@LongTest
 @SuppressWarnings("NullAway.Init") // set before all tests
 class MemberFaultsTest {
     @TempDir static Path home;

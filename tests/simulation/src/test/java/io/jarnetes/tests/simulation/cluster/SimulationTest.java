@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.tests.simulation.cluster.checks.Happening;
-import io.jarnetes.tests.support.Sample;
+import io.jarnetes.tests.support.scenarios.LongTest;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -31,7 +31,7 @@ final class SimulationTest {
     Stream<DynamicTest> seeds() {
         long count = Long.getLong("simulation.seeds", SEEDS);
         LongStream blocks = LongStream.range(0, (count + SEEDS_A_TEST - 1) / SEEDS_A_TEST);
-        return Sample.of("seeds", 2, blocks.boxed())
+        return io.jarnetes.tests.support.Seeds.pick("seeds", 2, blocks.boxed())
                 .map(block -> block * SEEDS_A_TEST)
                 .map(first -> DynamicTest.dynamicTest("seeds from " + first, () -> some(first)));
     }
@@ -121,7 +121,7 @@ final class SimulationTest {
     /** The checks work: every planted fault is found, and its seed reproduces the failure. */
     @ParameterizedTest
     @Tag("simulation")
-    @Tag("turn-4")
+    @LongTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void plantedFaultsAreFound(PlantedFault fault) {
         Seeds.Failure found = Seeds.of(fault, 0, MAX_SEEDS_TO_FIND_A_FAULT).run(WORKERS);

@@ -3,6 +3,7 @@ package io.jarnetes.tests.simulation.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.tests.support.Seeds;
+import io.jarnetes.tests.support.scenarios.LongTest;
 import java.util.EnumSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -19,7 +20,7 @@ class MemberSimulationTest {
 
     @TestFactory
     @Tag("crash")
-    @Tag("turn-2")
+    @LongTest
     Stream<DynamicTest> aCrashAtEveryPoint() {
         return Seeds.of(
                 "points",

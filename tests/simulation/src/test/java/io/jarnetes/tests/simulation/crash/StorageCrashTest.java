@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.etcd.storage.bbolt.Db;
 import io.jarnetes.etcd.storage.bbolt.Options;
 import io.jarnetes.etcd.storage.disk.Disk;
-import io.jarnetes.tests.support.Sample;
 import io.jarnetes.tests.support.Seeds;
+import io.jarnetes.tests.support.scenarios.LongTest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,9 +38,9 @@ class StorageCrashTest {
 
     @Test
     @Tag("crash")
-    @Tag("turn-5")
+    @LongTest
     void acknowledgedWritesSurviveAKill() {
-        int kills = Integer.getInteger("kills", Sample.rounds("kills", 40, 320));
+        int kills = Integer.getInteger("kills", Seeds.rounds("kills", 40, 320));
         Seeds.run(seed -> killWriters(kills, seed));
     }
 

@@ -42,16 +42,17 @@ public final class Changes {
 
     /** Whether this file has changed, or anything in this folder. */
     public boolean touch(String path) {
-        return count(path) > 0;
+        return files.stream().anyMatch(file -> (file + "/").startsWith(path + "/"));
     }
 
     public boolean touch(Class<?> type) {
-        String source = "/" + type.getName().replace('.', '/') + ".java";
-        return files.stream().anyMatch(file -> file.endsWith(source));
+        return touchClass(type.getName());
     }
 
-    long count(String path) {
-        return files.stream().filter(file -> (file + "/").startsWith(path + "/")).count();
+    /** The name may lack its package. */
+    boolean touchClass(String name) {
+        String source = "/" + name.replace('.', '/') + ".java";
+        return files.stream().anyMatch(file -> file.endsWith(source));
     }
 
     /**

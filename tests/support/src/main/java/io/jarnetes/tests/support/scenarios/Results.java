@@ -9,11 +9,19 @@ final class Results implements TestWatcher {
 
     @Override
     public void testSuccessful(ExtensionContext context) {
-        RunFile.PASSED.add(context.getDisplayName());
+        record(context.getDisplayName(), true);
     }
 
     @Override
     public void testFailed(ExtensionContext context, Throwable cause) {
-        RunFile.SCENARIOS.add("failed\t" + context.getDisplayName());
+        record(context.getDisplayName(), false);
+    }
+
+    static void record(String title, boolean passed) {
+        if (passed) {
+            RunFile.PASSED.add(title);
+        } else {
+            RunFile.SCENARIOS.add("failed\t" + title);
+        }
     }
 }

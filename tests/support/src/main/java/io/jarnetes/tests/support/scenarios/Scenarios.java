@@ -1,7 +1,5 @@
 package io.jarnetes.tests.support.scenarios;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.jarnetes.tests.support.RunFile;
 import io.jarnetes.tests.support.Sample;
 import java.util.ArrayList;
@@ -15,18 +13,16 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 
 /**
- * Chooses a feature's scenarios: all whose own files have changed, and a sample of the others,
- * which grows if the feature's code has changed.
+ * Chooses a feature's scenarios: all whose own files have changed, the starred ones if the
+ * feature's code has changed, and as many others as the {@link Draw} gives it.
  */
 public final class Scenarios {
-
-    /** Features whose code has changed share this part of the time, by their changed files. */
-    private static final double FOR_CHANGES = 2.0 / 3;
 
     /** Why a scenario runs or doesn't. {@code hack/lib/test/scenarios} reads these names. */
     enum Reason {
         NAMED,
         CHANGED,
+        STARRED,
         SAMPLED,
         PASSED_BEFORE,
         LEFT_OUT;
@@ -65,18 +61,12 @@ public final class Scenarios {
      * @param feature a name in {@code tests/scenarios/features.txt}
      */
     public static <T> Stream<Named<T>> choose(String feature, Stream<Scenario<T>> cases) {
-        Scenarios run =
-                new Scenarios(
-                        Feature.all(),
-                        Changes.ofThisRun(),
-                        Sample.seed(),
-                        Optional.ofNullable(System.getProperty("case")).map(Pattern::compile),
-                        RunFile.PASSED.lines());
         List<Named<T>> chosen = new ArrayList<>();
-        run.reasons(feature, cases.toList())
+        ofThisRun(Sample.seed())
+                .reasons(feature, cases.toList())
                 .forEach((scenario, reason) -> {
-                    String title = title(feature, scenario);
-                    RunFile.SCENARIOS.add(reason.name().toLowerCase(Locale.ROOT) + "\t" + title);
+                    String title = title(feature, scenario.name());
+                    report(title, reason);
                     if (reason.runs()) {
                         chosen.add(Named.of(title, scenario.argument()));
                     }
@@ -84,54 +74,67 @@ public final class Scenarios {
         return chosen.stream();
     }
 
-    <T> Map<Scenario<T>, Reason> reasons(String feature, List<Scenario<T>> cases) {
-        assertThat(cases)
-                .as(feature)
-                .extracting(Scenario::name)
-                .isNotEmpty()
-                .doesNotHaveDuplicates();
-        List<Scenario<T>> unchanged =
-                cases.stream().filter(each -> !each.changed().test(changes)).toList();
-        int room = Math.max(0, size(feature) - (cases.size() - unchanged.size()));
-        List<Scenario<T>> sample = Sample.of(seed, feature, room, unchanged);
+    static Scenarios ofThisRun(String seed) {
+        return new Scenarios(
+                Feature.all(),
+                Changes.ofThisRun(),
+                seed,
+                Optional.ofNullable(System.getProperty("case")).map(Pattern::compile),
+                RunFile.PASSED.lines());
+    }
+
+    static void report(String title, Reason reason) {
+        RunFile.SCENARIOS.add(reason.name().toLowerCase(Locale.ROOT) + "\t" + title);
+    }
+
+    static String title(String feature, String name) {
+        return feature + ": " + name;
+    }
+
+    /** The reason for each long test of a feature, by the name of its class. */
+    Map<String, Reason> longTests(Feature feature) {
+        Map<String, Reason> reasons = new LinkedHashMap<>();
+        reasons(feature.name(), feature.longTestCases())
+                .forEach((test, reason) -> reasons.put(test.name(), reason));
+        return reasons;
+    }
+
+    <T> Map<Scenario<T>, Reason> reasons(String name, List<Scenario<T>> cases) {
+        List<String> names = cases.stream().map(Scenario::name).toList();
+        if (names.isEmpty() || names.stream().distinct().count() < names.size()) {
+            throw new IllegalArgumentException(name + " needs cases with unique names: " + names);
+        }
+        Feature feature = feature(name);
+        List<String> starred = feature.isChanged(changes) ? feature.starred() : List.of();
+        List<Scenario<T>> others =
+                cases.stream()
+                        .filter(each -> !each.changed().test(changes))
+                        .filter(each -> !starred.contains(each.name()))
+                        .toList();
+        int size = Draw.sizes(features, changes, seed).getOrDefault(name, 0);
+        int room = Math.max(0, size - (cases.size() - others.size()));
+        List<Scenario<T>> sample = Sample.of(seed, name, room, others);
         Map<Scenario<T>, Reason> reasons = new LinkedHashMap<>();
         for (Scenario<T> each : cases) {
             Reason reason;
-            if (passed.contains(title(feature, each))) {
+            if (passed.contains(title(name, each.name()))) {
                 reason = Reason.PASSED_BEFORE;
             } else if (wanted.isPresent()) {
                 reason = wanted.get().matcher(each.name()).find() ? Reason.NAMED : Reason.LEFT_OUT;
-            } else if (unchanged.contains(each)) {
+            } else if (others.contains(each)) {
                 reason = sample.contains(each) ? Reason.SAMPLED : Reason.LEFT_OUT;
             } else {
-                reason = Reason.CHANGED;
+                reason = each.changed().test(changes) ? Reason.CHANGED : Reason.STARRED;
             }
             reasons.put(each, reason);
         }
         return reasons;
     }
 
-    private int size(String name) {
-        Feature feature =
-                features.stream()
-                        .filter(each -> each.name().equals(name))
-                        .findFirst()
-                        .orElseThrow(
-                                () -> new IllegalArgumentException("features.txt lacks " + name));
-        long all = features.stream().mapToLong(each -> each.changedFiles(changes)).sum();
-        double seconds = features.stream().mapToDouble(each -> each.usual() * each.seconds()).sum();
-        double share = all == 0 ? 0 : (double) feature.changedFiles(changes) / all;
-        double cases =
-                all == 0
-                        ? feature.usual()
-                        : (1 - FOR_CHANGES) * feature.usual()
-                                + FOR_CHANGES * share * seconds / feature.seconds();
-        // The seed rounds, so that a third of a case runs in every third run.
-        int rounded = (int) (cases + Sample.random(seed, name + "/size").nextDouble());
-        return share > 0 ? Math.max(1, rounded) : rounded;
-    }
-
-    private static String title(String feature, Scenario<?> scenario) {
-        return feature + ": " + scenario.name();
+    private Feature feature(String name) {
+        return features.stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("features.txt lacks " + name));
     }
 }

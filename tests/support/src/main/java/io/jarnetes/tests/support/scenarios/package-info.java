@@ -1,6 +1,6 @@
 /**
- * Chooses which scenarios a run plays. A scenario is one whole job of a user on a real cluster,
- * such as a challenge, a lesson or a repair. Together they take too long for every run.
+ * Chooses which scenarios a run plays. A scenario is a long test, or one whole job of a user, such
+ * as a challenge, a lesson or a repair. Together they take too long for every run.
  */
 @NullMarked
 package io.jarnetes.tests.support.scenarios;

@@ -11,6 +11,7 @@ import io.jarnetes.tests.etcd.mixed.cluster.Upstream;
 import io.jarnetes.tests.etcd.mixed.history.Request.Kind;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Seeds;
+import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,9 +29,12 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Three processes of our etcd under load, with one fault after the other. Each fault lasts for a
  * number of answers, not for a time. A seed chooses the faults and requests, but not their timing.
  * {@code -Dmembers=GO} runs upstream's etcd instead, which checks the model.
+ *
+ * <p>Porcupine checks the requests and watches against the model in {@code tests/tools/porcupine}.
+ * After changing that, delete {@code .cache/peers/porcupine}.
  */
 @Tag("cluster")
-@Tag("turn-4")
+@LongTest
 final class LinearizabilityPeersTest {
     private static final Implementation MEMBERS =
             Implementation.valueOf(System.getProperty("members", "JAVA"));
