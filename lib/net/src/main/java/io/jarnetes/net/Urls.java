@@ -56,6 +56,12 @@ public final class Urls {
         return port != NO_PORT ? port : isHttps(url) ? HTTPS_PORT : HTTP_PORT;
     }
 
+    /** Whether both lead to one address, even if only one of them names the usual port. */
+    public static boolean sameHostAndPort(URI one, URI other) {
+        return host(one).equalsIgnoreCase(host(other))
+                && portOrDefault(one) == portOrDefault(other);
+    }
+
     /** Whether the text is a number from 0 to 65535. */
     public static boolean isPort(String text) {
         return text.matches("[0-9]{1,9}") && Integer.parseInt(text) <= LAST_PORT;

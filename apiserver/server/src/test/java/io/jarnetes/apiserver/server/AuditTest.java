@@ -133,6 +133,7 @@ class AuditTest {
                                     dir,
                                     "--audit-policy-file=" + policy,
                                     "--audit-webhook-config-file=" + kubeconfig,
+                                    "--audit-webhook-initial-backoff=1ms",
                                     "--audit-webhook-mode=blocking-strict");
                     ServedClient client = new ServedClient(api.url())) {
                 Map<String, String> admin = Map.of("Authorization", "Bearer admin");

@@ -6,6 +6,7 @@ import io.jarnetes.net.dial.DialRules;
 import io.jarnetes.net.dial.ProxyHandshake;
 import io.jarnetes.net.dial.SocketDialer;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -50,9 +51,14 @@ record Connector(
             if (tunnel != null) {
                 passProxy(socket, tunnel.get());
             }
-            Socket spoken = secure(passGateway(socket, way), tls);
+            Socket passed = passGateway(socket, way);
+            Socket spoken = secure(passed, tls);
+            List<InputStream> below =
+                    passed == socket
+                            ? List.of(socket.getInputStream())
+                            : List.of(socket.getInputStream(), passed.getInputStream());
             return new KeptConnection(
-                    spoken.getInputStream(), spoken.getOutputStream(), socket, tls);
+                    spoken.getInputStream(), below, spoken.getOutputStream(), socket, tls);
         } catch (IOException | RuntimeException e) {
             socket.close();
             throw e;

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -16,15 +17,23 @@ import org.jspecify.annotations.Nullable;
 final class KeptConnection implements Closeable {
     private final Closeable plain;
     private final InputStream in;
+    private final List<InputStream> below;
     private final OutputStream out;
     private final ResponseReader reader;
     private final @Nullable SocketTls tls;
     private long idleSinceNanos;
 
     /**
+     * @param below the streams that TLS reads from, if any
      * @param plain the socket below TLS, because closing that never blocks
      */
-    KeptConnection(InputStream in, OutputStream out, Closeable plain, @Nullable SocketTls tls) {
+    KeptConnection(
+            InputStream in,
+            List<InputStream> below,
+            OutputStream out,
+            Closeable plain,
+            @Nullable SocketTls tls) {
+        this.below = below;
         this.tls = tls;
         this.plain = plain;
         this.in = new BufferedInputStream(in);
@@ -43,6 +52,23 @@ final class KeptConnection implements Closeable {
 
     long idleNanos() {
         return System.nanoTime() - idleSinceNanos;
+    }
+
+    /**
+     * Whether nothing has arrived since the last response, such as a 408 or the end of TLS. It
+     * would be taken for the answer to the next request.
+     */
+    boolean isQuiet() {
+        try {
+            for (InputStream encrypted : below) {
+                if (encrypted.available() > 0) {
+                    return false;
+                }
+            }
+            return in.available() == 0;
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     void write(RemoteRequest request, String authority) throws IOException {

@@ -5,11 +5,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.zip.GZIPInputStream;
 
 /** A response, whose body is read as it arrives. Used by one thread. */
 public final class RemoteResponse implements AutoCloseable {
+    private static final int MAX_DISCARDED_BYTES = 2048;
 
     private final RemoteServer server;
     private final KeptConnection connection;
@@ -58,13 +59,14 @@ public final class RemoteResponse implements AutoCloseable {
     }
 
     /**
-     * The whole body.
+     * The whole body, decompressed if the server has used gzip.
      *
      * @throws IOException when reading fails, or when the body is longer
      */
     public byte[] read(int maxBytes) throws IOException {
-        try {
-            byte[] bytes = body.readNBytes(maxBytes + 1);
+        boolean gzip = !body.finished() && header("Content-Encoding").equalsIgnoreCase("gzip");
+        try (InputStream plain = gzip ? new GZIPInputStream(body) : body) {
+            byte[] bytes = plain.readNBytes(maxBytes + 1);
             if (bytes.length > maxBytes) {
                 throw new IOException("the response is longer than " + maxBytes + " bytes");
             }
@@ -74,6 +76,21 @@ public final class RemoteResponse implements AutoCloseable {
                     ? new IOException(CallErrors.TIMEOUT, e)
                     : CallErrors.afterConnecting(e);
         }
+    }
+
+    /** Reads a short body that nobody needs, so that the connection can be used again. */
+    void discard() {
+        try {
+            body.readNBytes(MAX_DISCARDED_BYTES);
+        } catch (IOException e) {
+            // The body is unfinished, so the connection won't be kept.
+            return;
+        }
+    }
+
+    /** Whether the server may have sent this before it saw the request, to end the connection. */
+    boolean endsIdleConnection() {
+        return head.status() == 408 && !head.keepsAlive();
     }
 
     /** After a switch of protocols: the data from the other server. */
@@ -107,8 +124,7 @@ public final class RemoteResponse implements AutoCloseable {
         }
         closed = true;
         limit.close();
-        boolean ends = head.first("Connection").toLowerCase(Locale.ROOT).contains("close");
-        if (body.finished() && !ends && head.status() != 101 && !limit.over()) {
+        if (body.finished() && head.keepsAlive() && head.status() != 101 && !limit.over()) {
             server.keep(connection);
         } else {
             connection.close();

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -139,7 +140,7 @@ public final class RemoteServer implements AutoCloseable {
     public static RemoteServer over(
             String authority, InputStream in, OutputStream out, Closeable socket) {
         return new RemoteServer(
-                authority, (limit, tls) -> new KeptConnection(in, out, socket, tls));
+                authority, (limit, tls) -> new KeptConnection(in, List.of(), out, socket, tls));
     }
 
     /** The route to a host, given by its name or address. */
@@ -192,8 +193,12 @@ public final class RemoteServer implements AutoCloseable {
         KeptConnection kept = request.repeatable() ? takeIdle(tls) : null;
         if (kept != null) {
             try {
-                return exchange(kept, request, limit);
-            } catch (EOFException | SocketException e) {
+                RemoteResponse answer = exchange(kept, request, limit);
+                if (!answer.endsIdleConnection()) {
+                    return answer;
+                }
+                kept.close();
+            } catch (EOFException | SocketException | SSLException e) {
                 // The server closed the idle connection, so try a new one.
                 if (limit.over()) {
                     throw e;
@@ -228,7 +233,7 @@ public final class RemoteServer implements AutoCloseable {
 
     private synchronized @Nullable KeptConnection takeIdle(@Nullable SocketTls tls) {
         for (KeptConnection next = idle.pollLast(); next != null; next = idle.pollLast()) {
-            if (next.idleNanos() < MAX_IDLE_NANOS && next.uses(tls)) {
+            if (next.idleNanos() < MAX_IDLE_NANOS && next.uses(tls) && next.isQuiet()) {
                 return next;
             }
             next.close();

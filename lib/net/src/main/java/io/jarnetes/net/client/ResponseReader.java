@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -26,7 +27,15 @@ final class ResponseReader {
     }
 
     /** A status line with its headers, in the order in which they came. */
-    record Head(int status, List<Map.Entry<String, String>> headers) {
+    record Head(boolean http10, int status, List<Map.Entry<String, String>> headers) {
+
+        /** Whether the server takes another request on this connection. */
+        boolean keepsAlive() {
+            String options =
+                    String.join(",", HeaderRules.all(headers, "Connection"))
+                            .toLowerCase(Locale.ROOT);
+            return !options.contains("close") && (!http10 || options.contains("keep-alive"));
+        }
 
         String first(String name) {
             return HeaderRules.first(headers, name);
@@ -41,15 +50,27 @@ final class ResponseReader {
     Head head() throws IOException {
         headBytes = 0;
         while (true) {
-            int status = status(line());
-            List<Map.Entry<String, String>> headers = new ArrayList<>();
-            for (String line = line(); !line.isEmpty(); line = line()) {
-                add(line, headers);
-            }
+            String first = line();
+            int status = status(first);
+            List<Map.Entry<String, String>> headers = headers();
             if (status >= 200 || status == 101) {
-                return new Head(status, headers);
+                return new Head(first.startsWith("HTTP/1.0"), status, headers);
             }
         }
+    }
+
+    private List<Map.Entry<String, String>> headers() throws IOException {
+        List<Map.Entry<String, String>> headers = new ArrayList<>();
+        String line = line();
+        while (!line.isEmpty()) {
+            StringBuilder header = new StringBuilder(line);
+            // An indented line continues the header before it (RFC 9112, section 5.2).
+            for (line = line(); line.startsWith(" ") || line.startsWith("\t"); line = line()) {
+                header.append(' ').append(line.strip());
+            }
+            add(header.toString(), headers);
+        }
+        return headers;
     }
 
     private static void add(String line, List<Map.Entry<String, String>> headers)

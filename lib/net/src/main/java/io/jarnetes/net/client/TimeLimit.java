@@ -28,6 +28,11 @@ final class TimeLimit implements AutoCloseable {
                         : Thread.ofVirtual().name("remote-limit").start(() -> watch(time));
     }
 
+    /** The time until a deadline. It is never zero, which would mean no limit. */
+    static Duration until(long endNanos) {
+        return Duration.ofNanos(Math.max(1, endNanos - System.nanoTime()));
+    }
+
     private void watch(Duration time) {
         try {
             Thread.sleep(time);

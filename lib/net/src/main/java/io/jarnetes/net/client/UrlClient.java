@@ -7,13 +7,12 @@ import java.io.IOException;
 import java.net.URI;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Fetches documents of up to 1 MiB by their URLs, and follows redirects. */
@@ -24,9 +23,20 @@ public final class UrlClient implements AutoCloseable {
     private static final int MAX_SERVERS = 32;
     private static final int SEE_OTHER = 303;
 
-    private final SocketTls tls;
-    private final @Nullable URI proxy;
-    private final SequencedMap<String, RemoteServer> servers = new LinkedHashMap<>();
+    private final Function<Hop, RemoteServer> newServer;
+    private final boolean proxied;
+    private final SequencedMap<Key, RemoteServer> servers = new LinkedHashMap<>();
+    private boolean closed;
+
+    private record Key(String origin, boolean trusted) {}
+
+    /** What a call's requests are for, which decides how they are redirected and repeated. */
+    enum Purpose {
+        /** As with Go's client, 301 to 303 lead to a GET. Asking twice does no harm. */
+        QUESTION,
+        /** Only 303 leads to a GET: etcd's discovery client, too, keeps its PUT after 301. */
+        WRITE
+    }
 
     /**
      * @param authorities which sign the servers' certificates; null for those that the JDK trusts
@@ -39,8 +49,24 @@ public final class UrlClient implements AutoCloseable {
      * @param proxy an HTTP proxy for all requests; null for none
      */
     public UrlClient(@Nullable List<X509Certificate> authorities, @Nullable URI proxy) {
-        this.tls = new SocketTls(null, authorities == null ? Tls.systemAuthorities() : authorities);
-        this.proxy = proxy;
+        SocketTls tls =
+                new SocketTls(null, authorities == null ? Tls.systemAuthorities() : authorities);
+        this.newServer =
+                hop ->
+                        proxy == null
+                                ? RemoteServer.at(hop.url(), tls)
+                                : behind(proxy, hop.url(), tls);
+        this.proxied = proxy != null;
+    }
+
+    private UrlClient(Function<Hop, RemoteServer> newServer, boolean proxied) {
+        this.newServer = newServer;
+        this.proxied = proxied;
+    }
+
+    /** A client whose owner decides how each server is reached. */
+    static UrlClient over(Function<Hop, RemoteServer> newServer) {
+        return new UrlClient(newServer, false);
     }
 
     /**
@@ -58,54 +84,57 @@ public final class UrlClient implements AutoCloseable {
     /**
      * Sends a request. Redirects keep its method and body, except for 303 See Other.
      *
-     * @param time the limit of the request, and of each redirect; zero for no limit
+     * @param time the limit of the whole call, with its redirects; zero for no limit
      * @throws IOException naming the URL and the cause
      */
     public WholeResponse send(
             String method, URI url, Map<String, String> headers, byte[] body, Duration time)
             throws IOException {
-        List<Map.Entry<String, String>> sent = new ArrayList<>(headers.entrySet());
-        boolean onlyGet = method.equals("GET");
-        URI at = url;
-        for (int i = 0; i <= MAX_REDIRECTS; i++) {
-            if (!origin(at).equals(origin(url))) {
-                // Other servers must not see credentials that are meant for the first one.
-                sent.removeIf(each -> each.getKey().equalsIgnoreCase("Authorization"));
-            }
-            String target = (proxy == null || Urls.isHttps(at) ? "" : origin(at)) + Urls.target(at);
-            RemoteRequest request =
-                    onlyGet
-                            ? new RemoteRequest("GET", target, sent, new byte[0], true)
-                            : new RemoteRequest(method, target, sent, body, false);
-            try (RemoteResponse response = server(at).send(request, time)) {
-                String next = response.header("Location");
-                if (response.status() / 100 != 3 || next.isEmpty()) {
-                    return new WholeResponse(response, MAX_BYTES);
-                }
-                onlyGet |= response.status() == SEE_OTHER;
-                at = at.resolve(next);
-            } catch (IOException | IllegalArgumentException e) {
-                throw new IOException(call(method, at) + e.getMessage(), e);
-            }
-        }
-        throw new IOException(call(method, url) + "stopped after 10 redirects");
+        Hop first = new Hop(method, url, List.copyOf(headers.entrySet()), body, true);
+        return fetch(
+                first, method.equals("GET") ? Purpose.QUESTION : Purpose.WRITE, MAX_BYTES, time);
     }
 
-    /** The beginning of Go's url.Error, which hides a password in the URL. */
-    private static String call(String method, URI url) {
-        String shown = url.toString().replaceFirst("^(\\w+://[^/:@]*):[^/]*@", "$1:***@");
-        return method.charAt(0)
-                + method.substring(1).toLowerCase(Locale.ROOT)
-                + " \""
-                + shown
-                + "\": ";
+    WholeResponse fetch(Hop first, Purpose purpose, int maxBytes, Duration time)
+            throws IOException {
+        long endNanos = System.nanoTime() + time.toNanos();
+        Hop hop = first;
+        String location = "";
+        for (int i = 0; i < MAX_REDIRECTS; i++) {
+            Duration left = time.isZero() ? time : TimeLimit.until(endNanos);
+            try (RemoteResponse response = server(hop).send(request(hop, purpose), left)) {
+                int status = response.status();
+                location = response.header("Location");
+                if (!Hop.isRedirect(status, location)) {
+                    return new WholeResponse(response, maxBytes);
+                }
+                boolean asGet =
+                        purpose == Purpose.WRITE ? status == SEE_OTHER : status <= SEE_OTHER;
+                hop = hop.next(location, asGet);
+                response.discard();
+            } catch (IOException | IllegalArgumentException e) {
+                throw new IOException(
+                        CallErrors.prefix(first.method(), hop.url().toString()) + e.getMessage(),
+                        e);
+            }
+        }
+        throw new IOException(
+                CallErrors.prefix(first.method(), location) + "stopped after 10 redirects");
+    }
+
+    private RemoteRequest request(Hop hop, Purpose purpose) {
+        URI url = hop.url();
+        String target = (proxied && !Urls.isHttps(url) ? origin(url) : "") + Urls.target(url);
+        return new RemoteRequest(
+                hop.method(), target, hop.headers(), hop.body(), purpose == Purpose.QUESTION);
     }
 
     private static String origin(URI url) {
         return url.getScheme() + "://" + Urls.authority(url);
     }
 
-    private synchronized RemoteServer server(URI url) throws IOException {
+    private synchronized RemoteServer server(Hop hop) throws IOException {
+        URI url = hop.url();
         if (!Urls.isHttps(url) && !"http".equalsIgnoreCase(url.getScheme())) {
             throw new IOException(
                     "unsupported protocol scheme \""
@@ -118,11 +147,17 @@ public final class UrlClient implements AutoCloseable {
         if (servers.size() > MAX_SERVERS) {
             servers.pollFirstEntry().getValue().close();
         }
-        return servers.computeIfAbsent(
-                origin(url), _ -> proxy == null ? RemoteServer.at(url, tls) : behind(proxy, url));
+        RemoteServer server =
+                servers.computeIfAbsent(
+                        new Key(origin(url), hop.trusted()), _ -> newServer.apply(hop));
+        if (closed) {
+            // A call that is still running must leave no idle connection behind.
+            server.close();
+        }
+        return server;
     }
 
-    private RemoteServer behind(URI via, URI url) {
+    private static RemoteServer behind(URI via, URI url, SocketTls tls) {
         String host = Urls.host(url);
         return Urls.isHttps(url)
                 ? RemoteServer.behind(via, url, host, () -> tls)
@@ -131,6 +166,7 @@ public final class UrlClient implements AutoCloseable {
 
     @Override
     public synchronized void close() {
+        closed = true;
         servers.values().forEach(RemoteServer::close);
     }
 }

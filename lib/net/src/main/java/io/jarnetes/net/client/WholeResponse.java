@@ -30,6 +30,11 @@ public final class WholeResponse {
         return HeaderRules.first(headers, name);
     }
 
+    /** The body itself, not a copy. */
+    public byte[] body() {
+        return body;
+    }
+
     public String text(Charset charset) {
         return new String(body, charset);
     }

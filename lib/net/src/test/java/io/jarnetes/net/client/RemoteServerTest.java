@@ -5,8 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.net.TestServers;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -17,6 +21,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -97,6 +103,7 @@ class RemoteServerTest {
                 "HTTP/1.0 200 OK~~hi until the end|200 hi until the end",
                 "HTTP/1.1 100 Continue~~HTTP/1.1 500 Oh~Content-Length: 1~~x|500 x",
                 "HTTP/1.1 204 No Content~~|204",
+                "HTTP/1.1 200 OK~A: b~ c~Content-Length:~\t2~~hi|200 hi",
             })
     void readsAllFormsOfResponses(String answer, String expected) throws IOException {
         say(List.of(List.of(answer.replace("~", "\r\n"))));
@@ -114,6 +121,64 @@ class RemoteServerTest {
         assertThat(post(true)).isEqualTo("200 hi");
         assertThat(post(true)).isEqualTo("200 hi");
         assertThat(asked).hasSize(3);
+    }
+
+    /** The first connection would answer a second request with "stale", or with the given text. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "HTTP/1.1 204 No~~HTTP/1.1 400 Unasked~~|",
+                "HTTP/1.1 200 OK~Content-Length: 2~~hi~|",
+                "HTTP/1.0 204 No~~|",
+                "HTTP/1.1 204 No~Connection: x~Connection: close~~|",
+                "HTTP/1.1 204 No~~|HTTP/1.1 408 Timeout~Connection: close~~",
+            })
+    void aSpoiledConnectionIsReplaced(String first, @Nullable String second) throws IOException {
+        String stale = second == null ? "HTTP/1.1 200 OK~~stale" : second;
+        Thread.ofVirtual()
+                .start(() -> {
+                    try (Socket socket = listener.accept()) {
+                        say(List.of(List.of("HTTP/1.1 200 OK\r\n\r\nfresh")));
+                        for (String answer : List.of(first, stale)) {
+                            TestServers.readUntil(socket, "body");
+                            socket.getOutputStream()
+                                    .write(answer.replace("~", "\r\n").getBytes(UTF_8));
+                        }
+                    } catch (IOException | AssertionError e) {
+                        // The client has closed the connection.
+                        return;
+                    }
+                });
+        post(true);
+        assertThat(post(true)).isEqualTo("200 fresh");
+    }
+
+    @Test
+    void bytesBelowTlsCountAsUnasked() {
+        InputStream none = InputStream.nullInputStream();
+        InputStream record = new ByteArrayInputStream(new byte[1]);
+        OutputStream out = OutputStream.nullOutputStream();
+        assertThat(new KeptConnection(none, List.of(none), out, none, null).isQuiet()).isTrue();
+        assertThat(new KeptConnection(none, List.of(record), out, none, null).isQuiet()).isFalse();
+    }
+
+    @Test
+    void limitsTheSizeOfACompressedResponse() throws IOException {
+        List<List<String>> answers = new ArrayList<>();
+        for (int size : List.of(1000, 1001)) {
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            try (OutputStream gzip = new GZIPOutputStream(bytes)) {
+                gzip.write("x".repeat(size).getBytes(UTF_8));
+            }
+            answers.add(
+                    List.of(
+                            "HTTP/1.0 200 OK\r\nContent-Encoding: gzip\r\n\r\n"
+                                    + bytes.toString(ISO_8859_1)));
+        }
+        say(answers);
+        assertThat(post(false)).isEqualTo("200 " + "x".repeat(1000));
+        assertThatThrownBy(() -> post(false)).hasMessage("the response is longer than 1000 bytes");
     }
 
     @ParameterizedTest

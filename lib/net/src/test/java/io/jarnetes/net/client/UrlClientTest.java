@@ -57,7 +57,7 @@ class UrlClientTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"307, PUT|/b||body", "303, GET|/b||"})
+    @CsvSource({"301, PUT|/b||body", "307, PUT|/b||body", "303, GET|/b||"})
     void aRedirectToAnotherServerLosesTheCredentials(int status, String expected)
             throws IOException {
         URI first = redirecting(status, at(servers.serve(UrlClientTest::describe)) + "/b");
@@ -75,12 +75,49 @@ class UrlClientTest {
 
     @Test
     void stopsAfterTenRedirects() throws IOException {
-        String url = redirecting(302, "/").toString().replace("//", "//user:secret@");
+        String url = redirecting(302, "/again").toString();
         try (UrlClient client = new UrlClient(List.of())) {
             assertThatThrownBy(() -> client.get(url, ""))
-                    .hasMessage(
-                            "Get \"%s\": stopped after 10 redirects", url.replace("secret", "***"));
+                    .hasMessage("Get \"/again\": stopped after 10 redirects");
         }
+    }
+
+    @Test
+    void errorsHideAPassword() throws IOException {
+        String url = redirecting(302, "%zz").toString().replace("//", "//user:secret@");
+        try (UrlClient client = new UrlClient(List.of())) {
+            assertThatThrownBy(() -> client.get(url, ""))
+                    .hasMessageStartingWith(
+                            "Get \"%s\": failed to parse Location header \"%%zz\"",
+                            url.replace("secret", "***"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "c, https://h/a/c",
+        "?x=1, https://h/a/b?x=1",
+        "'#part', https://h/a/b?q",
+        "../../../c/., https://h/c/",
+        "/c//d/../e#f, https://h/c//e",
+        "//o_o:1, https://o_o:1/",
+        "http://o/c/../d?x, http://o/d?x",
+        "/c d|\u00e9, https://h/c%20d%7C%E9",
+    })
+    void resolvesLocationsLikeGo(String location, String expected) throws IOException {
+        Hop hop = new Hop("GET", URI.create("https://h/a/b?q"), List.of(), new byte[0], true);
+        assertThat(hop.next(location, false).url()).hasToString(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"https://H/b, true", "http://h:443/b, false", "//h:444, false", "//a.h, false"})
+    void credentialsStayWithSchemeHostAndPort(String location, boolean kept) throws IOException {
+        List<Map.Entry<String, String>> headers =
+                List.of(Map.entry("authorization", "a"), Map.entry("Impersonate-User", "b"));
+        Hop first = new Hop("GET", URI.create("https://h:443/a"), headers, new byte[0], true);
+        Hop back = first.next(location, false).next("https://h:443/c", false);
+        assertThat(back.trusted()).isEqualTo(kept);
+        assertThat(back.headers()).isEqualTo(kept ? headers : List.of());
     }
 
     @Test

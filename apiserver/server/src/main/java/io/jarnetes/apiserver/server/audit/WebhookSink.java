@@ -37,7 +37,7 @@ public final class WebhookSink implements AuditSink {
                     });
         }
         try {
-            server.post(list);
+            server.deliver(list);
             return true;
         } catch (IOException e) {
             metrics.lost("webhook", events.size(), String.valueOf(e.getMessage()));

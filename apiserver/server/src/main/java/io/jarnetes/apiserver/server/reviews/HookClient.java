@@ -10,16 +10,15 @@ import io.jarnetes.apiserver.server.trace.RequestListener;
 import io.jarnetes.apiserver.server.webhook.ServerErrors;
 import io.jarnetes.base.metrics.RestClientMetrics;
 import io.jarnetes.kubemodel.Trees;
-import io.jarnetes.net.client.RemoteRequest;
-import io.jarnetes.net.client.RemoteResponse;
-import io.jarnetes.net.client.RemoteServer;
-import io.jarnetes.net.kubeconfig.Login;
+import io.jarnetes.net.Urls;
+import io.jarnetes.net.client.WebhookClient;
+import io.jarnetes.net.client.WholeResponse;
 import io.jarnetes.text.GoQuote;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -40,40 +39,26 @@ public final class HookClient {
     private static final String NO_KIND =
             "no kind %s is registered for version %s in scheme \"pkg/util/webhook/client.go:71\"";
 
-    private final RemoteServer server;
-    private final String origin;
-    private final String path;
+    private static final Map<String, String> HEADERS =
+            Map.of("User-Agent", "kube-apiserver-admission");
+
+    private final WebhookClient server;
+    private final URI url;
     private final TreeCodec codec;
-    private final Login login;
     private final RestClientMetrics metrics;
     private final @Nullable Redirect redirect;
 
-    /**
-     * @param origin scheme, host and port, as messages name them
-     */
     HookClient(
-            RemoteServer server,
-            String origin,
-            String path,
-            Login login,
+            WebhookClient server,
+            URI url,
             TreeCodec codec,
             RestClientMetrics metrics,
             @Nullable Redirect redirect) {
         this.server = server;
-        this.origin = origin;
-        this.path = path;
+        this.url = url;
         this.codec = codec;
-        this.login = login;
         this.metrics = metrics;
         this.redirect = redirect;
-    }
-
-    private List<Map.Entry<String, String>> headers() throws IOException {
-        List<Map.Entry<String, String>> headers = login.headers();
-        headers.add(Map.entry("Accept", "application/json, */*"));
-        headers.add(Map.entry("Content-Type", "application/json"));
-        headers.add(Map.entry("User-Agent", "kube-apiserver-admission"));
-        return headers;
     }
 
     /**
@@ -86,43 +71,30 @@ public final class HookClient {
      */
     public ObjectNode ask(GroupVersionKind kind, byte[] review, Duration time)
             throws HookException {
-        String target = path + "?timeout=" + time.toSeconds() + "s";
-        long start = System.nanoTime();
-        int code = RestClientMetrics.NO_RESPONSE;
-        try (RemoteResponse answer =
-                server.send(new RemoteRequest("POST", target, headers(), review, true), time)) {
-            code = answer.status();
-            login.answered(code);
-            byte[] body =
-                    answer.read(
-                            (int)
-                                    Math.min(
-                                            MAX_ANSWER_BYTES,
-                                            BASE_ANSWER_BYTES + 4L * review.length));
-            return read(answer, body, kind);
+        URI target = URI.create(url + "?timeout=" + time.toSeconds() + "s");
+        int maxBytes = (int) Math.min(MAX_ANSWER_BYTES, BASE_ANSWER_BYTES + 4L * review.length);
+        try {
+            return read(server.post(target, HEADERS, review, maxBytes, time), kind);
         } catch (IOException e) {
-            throw new HookException(failure(target, e), e);
-        } finally {
-            metrics.ended("POST", code, start);
+            throw new HookException(failure(e), e);
         }
     }
 
-    private String failure(String target, IOException e) {
-        String text = "Post " + GoQuote.of(origin + target) + ": " + e.getMessage();
+    private String failure(IOException e) {
+        String text = String.valueOf(e.getMessage());
         if (redirect != null) {
             String advice =
                     "it is redirected to 127.0.0.1:%s, which must serve HTTPS with the redirect's sslContext() or certificate()"
                             .formatted(redirect.port());
             // The test's client retries for a long time before it shows the error.
-            RequestListener.current()
-                    .missing("the webhook " + origin + path + " has failed: " + advice);
+            RequestListener.current().missing("the webhook " + url + " has failed: " + advice);
             text += "; " + advice;
         }
         return text;
     }
 
-    private ObjectNode read(RemoteResponse answer, byte[] body, GroupVersionKind kind)
-            throws HookException {
+    private ObjectNode read(WholeResponse answer, GroupVersionKind kind) throws HookException {
+        byte[] body = answer.body();
         int code = answer.status();
         if (code < 200 || code > 206) {
             throw new HookException(refusal(code, body));
@@ -189,7 +161,8 @@ public final class HookClient {
 
     /** Removes the metrics of its server, unless one of the other clients calls that too. */
     void forget(Collection<HookClient> others) {
-        if (others.stream().noneMatch(other -> other.origin.equals(origin))) {
+        String host = Urls.authority(url);
+        if (others.stream().noneMatch(other -> Urls.authority(other.url).equals(host))) {
             metrics.forget();
         }
     }

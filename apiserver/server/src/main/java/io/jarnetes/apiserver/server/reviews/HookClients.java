@@ -5,10 +5,10 @@ import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.server.reviews.Redirects.Redirect;
 import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.base.metrics.RestClientMetrics;
-import io.jarnetes.base.tls.SocketTls;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.Urls;
 import io.jarnetes.net.client.RemoteServer;
+import io.jarnetes.net.client.WebhookClient;
 import io.jarnetes.net.kubeconfig.Credentials;
 import io.jarnetes.text.pem.TlsException;
 import jakarta.inject.Inject;
@@ -17,7 +17,6 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -98,15 +97,22 @@ public final class HookClients implements AutoCloseable {
         String name = Trees.text(service, "name");
         int port = (int) Trees.number(service, HTTPS, "port");
         String host = name + "." + namespace + ".svc";
-        return client(
-                redirect == null ? CaBundles.pem(config) : redirect.authority(),
-                host + ":" + port,
-                host,
-                port,
-                Trees.text(service, "path"),
+        URI url = URI.create("https://" + host + ":" + port + clean(Trees.text(service, "path")));
+        RemoteServer.Route route =
                 redirect == null
                         ? routes.to(namespace, name, port)
-                        : RemoteServer.to("127.0.0.1", redirect.port()),
+                        : RemoteServer.to("127.0.0.1", redirect.port());
+        String trusted = redirect == null ? CaBundles.pem(config) : redirect.authority();
+        return client(
+                url,
+                credentials.of(host, port, trusted),
+                // As upstream, expect the Service's name even from the target of an HTTP redirect.
+                (at, tls) ->
+                        RemoteServer.following(
+                                Urls.authority(at),
+                                host,
+                                Urls.sameHostAndPort(at, url) ? route : toHost(at),
+                                tls),
                 redirect);
     }
 
@@ -121,33 +127,28 @@ public final class HookClients implements AutoCloseable {
             throw new IOException("webhook configuration must have either service or URL");
         }
         return client(
-                CaBundles.pem(config),
-                Urls.authority(url),
-                Urls.host(url),
-                Urls.portOrDefault(url),
-                url.getRawPath(),
-                routes.nodes().toHost(Urls.host(url), Urls.portOrDefault(url)),
+                URI.create("https://" + Urls.authority(url) + clean(url.getRawPath())),
+                credentials.of(Urls.host(url), Urls.portOrDefault(url), CaBundles.pem(config)),
+                (at, tls) ->
+                        RemoteServer.following(Urls.authority(at), Urls.host(at), toHost(at), tls),
                 null);
     }
 
+    private RemoteServer.Route toHost(URI url) {
+        return routes.nodes().toHost(Urls.host(url), Urls.portOrDefault(url));
+    }
+
     private HookClient client(
-            @Nullable String trusted,
-            String authority,
-            String host,
-            int port,
-            String path,
-            RemoteServer.Route route,
-            @Nullable Redirect redirect)
-            throws IOException {
-        Credentials login = credentials.of(host, port, trusted);
-        Supplier<SocketTls> tls = login.tls(SocketTls::new);
+            URI url,
+            Credentials login,
+            WebhookClient.Servers servers,
+            @Nullable Redirect redirect) {
+        RestClientMetrics requests = new RestClientMetrics(metrics, Urls.authority(url));
         return new HookClient(
-                RemoteServer.following(authority, host, route, tls::get),
-                "https://" + authority,
-                clean(path),
-                login,
+                new WebhookClient(url, login, servers, requests),
+                url,
                 TreeCodec.of(new ReviewTypes(schema)),
-                new RestClientMetrics(metrics, authority),
+                requests,
                 redirect);
     }
 

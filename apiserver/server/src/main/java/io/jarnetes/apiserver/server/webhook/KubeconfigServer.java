@@ -3,22 +3,24 @@ package io.jarnetes.apiserver.server.webhook;
 import io.jarnetes.base.FieldTypes;
 import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.base.metrics.RestClientMetrics;
-import io.jarnetes.base.tls.SocketTls;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.Urls;
-import io.jarnetes.net.client.RemoteRequest;
-import io.jarnetes.net.client.RemoteResponse;
 import io.jarnetes.net.client.RemoteServer;
-import io.jarnetes.net.kubeconfig.Credentials;
+import io.jarnetes.net.client.RetryAfter;
+import io.jarnetes.net.client.WebhookClient;
+import io.jarnetes.net.client.WholeResponse;
 import io.jarnetes.net.kubeconfig.KubeConfig;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.Set;
+import java.util.function.Predicate;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -30,15 +32,18 @@ public final class KubeconfigServer implements AutoCloseable {
     private static final JsonMapper MAPPER = JsonMapper.builder().build();
     private static final int MAX_BYTES = 3 << 20;
     private static final int ATTEMPTS = 5;
-    private static final double FACTOR = 1.5;
 
-    private final RemoteServer server;
-    private final String url;
-    private final String target;
+    /** For all attempts together, because a client waits. It is upstream's limit for a token. */
+    private static final Duration REVIEW_LIMIT = Duration.ofSeconds(30);
+
+    /** The reasons of a Status after which upstream asks for a review again. */
+    private static final Set<String> TEMPORARY =
+            Set.of("InternalError", "ServerTimeout", "Timeout", "TooManyRequests");
+
+    private final WebhookClient server;
+    private final URI url;
     private final Duration timeout;
     private final Duration backoff;
-    private final Credentials credentials;
-    private final RestClientMetrics metrics;
 
     /** The response isn't what was expected. */
     private static final class RefusedException extends IOException {
@@ -62,21 +67,29 @@ public final class KubeconfigServer implements AutoCloseable {
     public KubeconfigServer(KubeConfig config, Duration timeout, Duration backoff, Metrics metrics)
             throws IOException {
         URI at = URI.create(config.server());
-        URI proxy = config.proxy();
-        this.credentials = config.credentials();
-        Supplier<SocketTls> contexts = credentials.tls(SocketTls::new);
-        RemoteServer.TlsSource tls = Urls.isHttps(at) ? contexts::get : () -> null;
-        this.server =
-                proxy == null
-                        ? RemoteServer.following(
-                                Urls.authority(at), config.serverName(), RemoteServer.to(at), tls)
-                        : RemoteServer.behind(proxy, at, config.serverName(), tls);
         String separator = at.getRawQuery() == null ? "?" : "&";
-        this.target = Urls.target(at) + separator + "timeout=" + timeout.toSeconds() + "s";
-        this.url = at.getScheme() + "://" + Urls.authority(at) + target;
+        String target = Urls.target(at) + separator + "timeout=" + timeout.toSeconds() + "s";
+        this.url = URI.create(at.getScheme() + "://" + Urls.authority(at) + target);
         this.timeout = timeout;
         this.backoff = backoff;
-        this.metrics = new RestClientMetrics(metrics, Urls.authority(at));
+        this.server =
+                new WebhookClient(
+                        url,
+                        config.credentials(),
+                        servers(config, Urls.host(at)),
+                        new RestClientMetrics(metrics, Urls.authority(at)));
+    }
+
+    private static WebhookClient.Servers servers(KubeConfig config, String host) {
+        URI proxy = config.proxy();
+        // A tls-server-name also holds for the targets of redirects.
+        boolean named = !config.serverName().equals(host);
+        return (at, tls) -> {
+            String name = named ? config.serverName() : Urls.host(at);
+            return proxy == null
+                    ? RemoteServer.following(Urls.authority(at), name, RemoteServer.to(at), tls)
+                    : RemoteServer.behind(proxy, at, name, tls);
+        };
     }
 
     /**
@@ -86,7 +99,7 @@ public final class KubeconfigServer implements AutoCloseable {
      * @throws IOException also if the response is of another kind, or has values of a wrong type
      */
     public JsonNode review(JsonNode review, FieldTypes fields) throws IOException {
-        ObjectNode response = post(review);
+        ObjectNode response = post(review, KubeconfigServer::isTemporary, REVIEW_LIMIT);
         List<String> errors = new ArrayList<>(fields.check(response).mistyped());
         for (String field : List.of("apiVersion", "kind")) {
             String found = Trees.text(response, field);
@@ -100,62 +113,61 @@ public final class KubeconfigServer implements AutoCloseable {
         return response.path("status");
     }
 
+    private static boolean isTemporary(IOException failure) {
+        return failure instanceof RefusedException refused
+                ? refused.transientFailure
+                : failure.getCause() instanceof EOFException;
+    }
+
     /**
-     * Posts an object, and tries again if that may help.
+     * Posts audit events. Like upstream, it tries again after any failure, or they would be lost.
      *
-     * @return the response; an empty object for none
      * @throws IOException in the words of Go's client
      */
-    public ObjectNode post(JsonNode object) throws IOException {
+    public void deliver(JsonNode events) throws IOException {
+        post(events, _ -> true, ChronoUnit.YEARS.getDuration());
+    }
+
+    /** Returns the response, which is an empty object if there is no body. */
+    private ObjectNode post(JsonNode object, Predicate<IOException> repeats, Duration limit)
+            throws IOException {
         byte[] body = object.toString().getBytes(StandardCharsets.UTF_8);
-        double pause = backoff.toMillis();
+        long endNanos = System.nanoTime() + limit.toNanos();
+        long pauseNanos = backoff.toNanos();
         for (int i = 1; ; i++) {
             try {
-                return once(body);
+                long leftNanos = endNanos - System.nanoTime();
+                return once(body, Duration.ofNanos(Math.min(timeout.toNanos(), leftNanos)));
             } catch (IOException e) {
-                boolean passing =
-                        e instanceof RefusedException refused
-                                ? refused.transientFailure
-                                : String.valueOf(e.getMessage()).endsWith("EOF");
-                if (i == ATTEMPTS || !passing) {
+                if (i == ATTEMPTS
+                        || !repeats.test(e)
+                        || endNanos - System.nanoTime() < pauseNanos) {
                     throw e;
                 }
             }
             try {
-                Thread.sleep((long) pause);
+                Thread.sleep(Duration.ofNanos(pauseNanos));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new IOException("context canceled", e);
             }
-            pause *= FACTOR;
+            pauseNanos += pauseNanos / 2;
         }
     }
 
-    private ObjectNode once(byte[] body) throws IOException {
-        List<Map.Entry<String, String>> headers = credentials.headers();
-        headers.add(Map.entry("Accept", "application/json, */*"));
-        headers.add(Map.entry("Content-Type", "application/json"));
-        RemoteRequest request = new RemoteRequest("POST", target, headers, body, true);
-        long start = System.nanoTime();
-        int status = RestClientMetrics.NO_RESPONSE;
-        boolean later;
-        String text;
-        try (RemoteResponse answer = server.send(request, timeout)) {
-            status = answer.status();
-            credentials.answered(status);
-            later = !answer.header("Retry-After").isEmpty();
-            text = new String(answer.read(MAX_BYTES), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new IOException("Post \"" + url + "\": " + e.getMessage(), e);
-        } finally {
-            metrics.ended("POST", status, start);
-        }
+    private ObjectNode once(byte[] body, Duration time) throws IOException {
+        WholeResponse answer = server.post(url, Map.of(), body, MAX_BYTES, time);
+        int status = answer.status();
+        String text = answer.text(StandardCharsets.UTF_8);
         JsonNode tree = tree(text);
         if (status / 100 != 2) {
             String why = Trees.text(tree, "message");
             throw new RefusedException(
                     why.isEmpty() ? ServerErrors.text(status, text.strip()) : why,
-                    later || status == 429 || status == 500 || status == 504);
+                    TEMPORARY.contains(ServerErrors.reason(status))
+                            || TEMPORARY.contains(Trees.text(tree, "reason"))
+                            || RetryAfter.seconds(answer.header("Retry-After")) > 0
+                            || Trees.number(tree, 0, "details", "retryAfterSeconds") > 0);
         }
         if (tree instanceof ObjectNode object) {
             return object;

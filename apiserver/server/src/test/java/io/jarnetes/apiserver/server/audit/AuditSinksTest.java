@@ -152,8 +152,8 @@ class AuditSinksTest {
     }
 
     @Test
-    void temporaryFailuresAreRetried() throws Exception {
-        try (LoopbackServer hook = new LoopbackServer(question -> new Answer(500, ""));
+    void everyFailureIsRetried() throws Exception {
+        try (LoopbackServer hook = new LoopbackServer(question -> new Answer(404, ""));
                 WebhookSink sink =
                         new WebhookSink(
                                 new KubeconfigServer(
@@ -166,7 +166,7 @@ class AuditSinksTest {
             assertThat(hook.asked()).hasSize(5);
             assertThat(metrics.text())
                     .contains("apiserver_audit_error_total{plugin=\"webhook\"} 1\n")
-                    .containsPattern("rest_client_requests_total.code=.500.*POST.. 5\n");
+                    .containsPattern("rest_client_requests_total.code=.404.*POST.. 5\n");
         }
     }
 

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -27,11 +28,20 @@ public final class LoopbackServer implements AutoCloseable {
 
     public record Question(String method, String path, String authorization, String body) {}
 
-    public record Answer(int status, String body) {}
+    public record Answer(int status, String body, Map<String, String> headers) {
+        public Answer(int status, String body) {
+            this(status, body, Map.of());
+        }
+    }
 
     public LoopbackServer(Function<Question, Answer> answers) {
+        this("127.0.0.1", answers);
+    }
+
+    /** With a certificate for another name. */
+    public LoopbackServer(String name, Function<Question, Answer> answers) {
         try {
-            Tls.Identity identity = TestIdentity.of("127.0.0.1");
+            Tls.Identity identity = TestIdentity.of(name);
             certificate = TestIdentity.authority(identity);
             server = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
             server.setHttpsConfigurator(new HttpsConfigurator(TestIdentity.context(identity)));
@@ -56,6 +66,7 @@ public final class LoopbackServer implements AutoCloseable {
         asked.add(question);
         Answer answer = answers.apply(question);
         byte[] body = answer.body.getBytes(StandardCharsets.UTF_8);
+        answer.headers.forEach(exchange.getResponseHeaders()::set);
         exchange.sendResponseHeaders(answer.status, body.length == 0 ? -1 : body.length);
         exchange.getResponseBody().write(body);
         exchange.close();

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.admission.webhooks;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.apiserver.schema.GroupVersionKind;
@@ -17,19 +18,32 @@ import io.jarnetes.apiserver.server.nodes.TestNodes;
 import io.jarnetes.apiserver.server.reviews.HookClient;
 import io.jarnetes.apiserver.server.reviews.HookClients;
 import io.jarnetes.apiserver.server.reviews.HookException;
+import io.jarnetes.apiserver.server.reviews.Redirects;
+import io.jarnetes.apiserver.server.reviews.Redirects.Redirect;
 import io.jarnetes.apiserver.server.reviews.ServiceRoutes;
 import io.jarnetes.apiserver.server.webhook.LoopbackServer;
+import io.jarnetes.apiserver.server.webhook.LoopbackServer.Answer;
+import io.jarnetes.apiserver.server.webhook.LoopbackServer.Question;
 import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.Trees;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
 import java.util.Random;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
 
 /** Refusals that a transcript can't bring about. */
 class WebhooksTest {
+
+    private static final GroupVersionKind REVIEW =
+            new GroupVersionKind("admission.k8s.io", "v1", "AdmissionReview");
 
     private final AdmissionAttributes dryRun =
             new AdmissionAttributes(
@@ -87,25 +101,68 @@ class WebhooksTest {
                         new LoopbackServer(question ->
                                 new LoopbackServer.Answer(200, "{}" + " ".repeat(17 << 20)));
                 HookClients clients = clients()) {
-            String bundle =
-                    Base64.getEncoder()
-                            .encodeToString(
-                                    server.certificate().getBytes(StandardCharsets.US_ASCII));
-            HookClient client = clients.of(Json.of("url", server.url(), "caBundle", bundle));
-            GroupVersionKind kind =
-                    new GroupVersionKind("admission.k8s.io", "v1", "AdmissionReview");
-            assertThatThrownBy(() -> client.ask(kind, new byte[0], Duration.ofMinutes(1)))
+            HookClient client =
+                    clients.of(Json.of("url", server.url(), "caBundle", bundle(server)));
+            assertThatThrownBy(() -> client.ask(REVIEW, new byte[0], Duration.ofMinutes(1)))
                     .isInstanceOf(HookException.class)
                     .hasMessageContaining(String.valueOf(16 << 20));
         }
     }
 
+    @Test
+    void aRedirectAndARetryAfterLeadToTheVerdict() throws HookException {
+        Iterator<Answer> answers =
+                List.of(
+                                new Answer(503, "", Map.of("Retry-After", "0")),
+                                new Answer(307, "", Map.of("Location", "v/")),
+                                new Answer(200, "{\"response\":{\"uid\":\"1\"}}"))
+                        .iterator();
+        try (LoopbackServer server = new LoopbackServer(_ -> answers.next());
+                HookClients clients = clients()) {
+            HookClient client =
+                    clients.of(Json.of("url", server.url() + "/v", "caBundle", bundle(server)));
+            assertThat(
+                            client.ask(REVIEW, new byte[] {'x'}, Duration.ofMinutes(1))
+                                    .at("/response/uid")
+                                    .asString())
+                    .isEqualTo("1");
+            assertThat(server.asked().getLast()).isEqualTo(new Question("POST", "/v/", "", "x"));
+        }
+    }
+
+    @Test
+    void redirectsOfAServiceKeepItsRouteAndItsName() throws HookException {
+        Queue<Answer> answers = new ConcurrentLinkedQueue<>();
+        try (LoopbackServer server = new LoopbackServer("hook.ns.svc", _ -> answers.remove());
+                HookClients clients =
+                        clients((_, _) ->
+                                new Redirect(
+                                        URI.create(server.url()).getPort(),
+                                        server.certificate()))) {
+            answers.add(new Answer(308, "", Map.of("Location", "https://hook.ns.svc/b")));
+            answers.add(new Answer(307, "", Map.of("Location", server.url() + "/c")));
+            answers.add(new Answer(200, "{}"));
+            clients.of(Json.of("service", Json.of("namespace", "ns", "name", "hook")))
+                    .ask(REVIEW, new byte[0], Duration.ofMinutes(1));
+            assertThat(server.asked()).extracting(Question::path).containsExactly("/", "/b", "/c");
+        }
+    }
+
+    private static String bundle(LoopbackServer server) {
+        return Base64.getEncoder()
+                .encodeToString(server.certificate().getBytes(StandardCharsets.US_ASCII));
+    }
+
     private static HookClients clients() {
+        return clients((_, _) -> null);
+    }
+
+    private static HookClients clients(Redirects redirects) {
         return new HookClients(
                 Schema.builtIn(),
                 new ServiceRoutes(
                         new FakeListers(), TestNodes.routes(new FakeListers()), new Random(1)),
-                (_, _) -> null,
+                redirects,
                 new Metrics());
     }
 }
