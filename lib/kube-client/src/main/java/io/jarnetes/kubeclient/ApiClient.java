@@ -13,6 +13,7 @@ import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.access.SubjectAccessReview;
+import io.jarnetes.net.client.RetryAfter;
 import io.jarnetes.net.kubeconfig.Credentials;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.net.kubeconfig.Login;
@@ -93,6 +94,7 @@ public final class ApiClient implements AutoCloseable {
     private final String userAgent;
     private final Duration timeout;
     private final RestClientMetrics metrics;
+    private final int repeats;
     private final Use use;
     private final Semaphore turns;
 
@@ -102,8 +104,17 @@ public final class ApiClient implements AutoCloseable {
             String userAgent,
             Duration timeout,
             RestClientMetrics metrics,
+            int repeats,
             Use use) {
-        this(http, login, userAgent, timeout, metrics, use, new Semaphore(MAX_IN_FLIGHT, true));
+        this(
+                http,
+                login,
+                userAgent,
+                timeout,
+                metrics,
+                repeats,
+                use,
+                new Semaphore(MAX_IN_FLIGHT, true));
     }
 
     private ApiClient(
@@ -112,6 +123,7 @@ public final class ApiClient implements AutoCloseable {
             String userAgent,
             Duration timeout,
             RestClientMetrics metrics,
+            int repeats,
             Use use,
             Semaphore turns) {
         this.turns = turns;
@@ -120,37 +132,44 @@ public final class ApiClient implements AutoCloseable {
         this.userAgent = userAgent;
         this.timeout = timeout;
         this.metrics = metrics;
+        this.repeats = repeats;
         this.use = use;
     }
 
     /**
+     * Makes a client for a tool, which repeats no request.
+     *
      * @param userAgent its part before the slash names the manager of the fields that are written
      * @throws IOException if a certificate or key can't be used
      */
     public static ApiClient connect(KubeConfig config, String userAgent) throws IOException {
-        return connect(config, userAgent, new ClientLoop());
+        return connect(config, userAgent, new ClientLoop(), new Metrics(), 0);
     }
 
-    /** Makes a client whose requests are counted, as are those of the clients derived from it. */
+    /**
+     * Makes a client for a component, which {@linkplain Repeats repeats} requests. They are
+     * counted, as are those of the clients derived from it.
+     */
     public static ApiClient connect(KubeConfig config, String userAgent, Metrics metrics)
             throws IOException {
-        return connect(config, userAgent, new ClientLoop(), metrics);
+        return connect(config, userAgent, new ClientLoop(), metrics, RetryAfter.MAX_REPEATS);
     }
 
-    /** Makes a client that shares its network thread with others. */
+    /** Makes a client for a component that shares its network thread with others. */
     public static ApiClient connect(KubeConfig config, String userAgent, ClientLoop loop)
             throws IOException {
-        return connect(config, userAgent, loop, new Metrics());
+        return connect(config, userAgent, loop, new Metrics(), RetryAfter.MAX_REPEATS);
     }
 
     private static ApiClient connect(
-            KubeConfig config, String userAgent, ClientLoop loop, Metrics metrics)
+            KubeConfig config, String userAgent, ClientLoop loop, Metrics metrics, int repeats)
             throws IOException {
         Credentials credentials = config.credentials();
         Transport http =
                 new Transport(config, CONNECT_TIMEOUT, ClientTls.of(config, credentials), loop);
         RestClientMetrics requests = new RestClientMetrics(metrics, http.authority());
-        return new ApiClient(http, credentials, userAgent, REQUEST_TIMEOUT, requests, Use.OWNER);
+        return new ApiClient(
+                http, credentials, userAgent, REQUEST_TIMEOUT, requests, repeats, Use.OWNER);
     }
 
     /**
@@ -159,28 +178,29 @@ public final class ApiClient implements AutoCloseable {
      * does nothing.
      */
     public ApiClient withLogin(Login other, String agent) {
-        return new ApiClient(http, other, agent, timeout, metrics, Use.DERIVED);
+        return new ApiClient(http, other, agent, timeout, metrics, repeats, Use.DERIVED);
     }
 
     /** The same client with another time limit for requests other than watches. */
     public ApiClient withTimeout(Duration limit) {
-        return new ApiClient(http, login, userAgent, limit, metrics, Use.DERIVED);
+        return new ApiClient(http, login, userAgent, limit, metrics, repeats, Use.DERIVED);
     }
 
     /** The same client, whose requests don't wait behind this one's. */
     public ApiClient withOwnLimit() {
-        return new ApiClient(http, login, userAgent, timeout, metrics, Use.DERIVED);
+        return new ApiClient(http, login, userAgent, timeout, metrics, repeats, Use.DERIVED);
     }
 
     /** The same client, whose requests and Events each take one of these permits while they run. */
     public ApiClient withSharedLimit(Semaphore shared) {
-        return new ApiClient(http, login, userAgent, timeout, metrics, Use.POOLED, shared);
+        return new ApiClient(http, login, userAgent, timeout, metrics, repeats, Use.POOLED, shared);
     }
 
     ApiClient forEvents() {
         return use == Use.POOLED
-                ? new ApiClient(http, login, userAgent, timeout, metrics, Use.EVENTS, turns)
-                : new ApiClient(http, login, userAgent, timeout, metrics, Use.EVENTS);
+                ? new ApiClient(
+                        http, login, userAgent, timeout, metrics, repeats, Use.EVENTS, turns)
+                : new ApiClient(http, login, userAgent, timeout, metrics, repeats, Use.EVENTS);
     }
 
     /** The same client, which adds these headers to its requests, as for impersonation. */
@@ -191,12 +211,12 @@ public final class ApiClient implements AutoCloseable {
                     headers.addAll(more);
                     return headers;
                 };
-        return new ApiClient(http, extended, userAgent, timeout, metrics, Use.DERIVED);
+        return new ApiClient(http, extended, userAgent, timeout, metrics, repeats, Use.DERIVED);
     }
 
     /** The same user with another name in managed fields. */
     public ApiClient withUserAgent(String agent) {
-        return new ApiClient(http, login, agent, timeout, metrics, Use.DERIVED);
+        return new ApiClient(http, login, agent, timeout, metrics, repeats, Use.DERIVED);
     }
 
     /**
@@ -350,7 +370,7 @@ public final class ApiClient implements AutoCloseable {
      *
      * @param limit how long to wait for the headers of the response
      */
-    public InputStream stream(String path, String accept, Duration limit) {
+    public Body stream(String path, String accept, Duration limit) {
         return open(path, accept, limit, code -> metrics.count("GET", code));
     }
 
@@ -453,7 +473,9 @@ public final class ApiClient implements AutoCloseable {
             writes().begin();
         }
         try {
-            response = ApiResponses.await(http.send(request), method + " " + path, timeout);
+            response =
+                    new Repeats(repeats, timeout)
+                            .send(http, request, old -> metrics.count(method, old));
             code = response.code();
         } finally {
             turns.release();

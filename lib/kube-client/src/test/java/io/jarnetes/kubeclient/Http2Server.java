@@ -8,6 +8,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelPipeline;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -24,6 +25,7 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http2.DefaultHttp2GoAwayFrame;
 import io.netty.handler.codec.http2.DefaultHttp2ResetFrame;
 import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2FrameCodec;
 import io.netty.handler.codec.http2.Http2FrameCodecBuilder;
 import io.netty.handler.codec.http2.Http2MultiplexHandler;
 import io.netty.handler.codec.http2.Http2Settings;
@@ -32,7 +34,9 @@ import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -40,7 +44,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * An HTTP/2 server over TLS whose paths choose its behaviour: {@code /echo} returns the request,
  * {@code /open} sends headers and never ends, {@code /large} sends {@link #LARGE_BYTES} bytes,
- * {@code /reset} resets the stream, {@code /leave} answers and then sends GOAWAY.
+ * {@code /reset} resets the stream, {@code /leave} answers and then sends GOAWAY. Only the first
+ * request for {@code /refuse} gets REFUSED_STREAM, for {@code /away} a GOAWAY that excludes it, and
+ * for {@code /drop} the end of its connection.
  */
 final class Http2Server implements AutoCloseable {
 
@@ -52,6 +58,7 @@ final class Http2Server implements AutoCloseable {
     private final Tls.Identity signed = TestCertificate.identity(List.of("localhost", "127.0.0.1"));
     private final AtomicInteger connections = new AtomicInteger();
     private final CompletableFuture<Void> closedEarly = new CompletableFuture<>();
+    private final Set<String> seen = new HashSet<>();
     private volatile boolean largeWritten;
 
     Http2Server(int maxStreams) throws InterruptedException {
@@ -133,6 +140,9 @@ final class Http2Server implements AutoCloseable {
 
         @Override
         protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
+            if (seen.add(request.uri()) && failOnce(context, request.uri())) {
+                return;
+            }
             switch (request.uri()) {
                 case "/open" -> {
                     context.channel()
@@ -171,6 +181,31 @@ final class Http2Server implements AutoCloseable {
                                         + " "
                                         + request.content().toString(StandardCharsets.UTF_8));
             }
+        }
+
+        private static boolean failOnce(ChannelHandlerContext context, String path) {
+            ChannelPipeline connection = context.channel().parent().pipeline();
+            ChannelHandlerContext below = connection.context(Http2FrameCodec.class);
+            switch (path) {
+                case "/refuse" ->
+                        context.pipeline()
+                                .firstContext()
+                                .writeAndFlush(
+                                        new DefaultHttp2ResetFrame(Http2Error.REFUSED_STREAM));
+                case "/away" -> {
+                    connection
+                            .get(Http2FrameCodec.class)
+                            .encoder()
+                            .frameWriter()
+                            .writeGoAway(below, 0, 0, Unpooled.EMPTY_BUFFER, below.newPromise());
+                    below.flush();
+                }
+                case "/drop" -> below.close();
+                default -> {
+                    return false;
+                }
+            }
+            return true;
         }
 
         private static DefaultHttpResponse head() {

@@ -1,5 +1,6 @@
 package io.jarnetes.kubeclient.http;
 
+import io.jarnetes.net.client.RetryAfter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
@@ -11,10 +12,14 @@ import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpStatusClass;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2GoAwayFrame;
 import io.netty.handler.codec.http2.Http2ResetFrame;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +53,7 @@ abstract sealed class ClientExchange extends SimpleChannelInboundHandler<HttpObj
                 return;
             }
             code = head.status().code();
-            retryAfterSeconds = head.headers().getInt("retry-after", 0);
+            retryAfterSeconds = RetryAfter.seconds(head.headers().get("retry-after", ""));
             keepAlive = HttpUtil.isKeepAlive(head);
             head(context.channel(), code);
         }
@@ -74,21 +79,40 @@ abstract sealed class ClientExchange extends SimpleChannelInboundHandler<HttpObj
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof Http2ResetFrame reset) {
-            fail(new IOException("the server reset the stream (error " + reset.errorCode() + ")"));
+            String text = "the server reset the stream (error " + reset.errorCode() + ")";
+            boolean refused = reset.errorCode() == Http2Error.REFUSED_STREAM.code();
+            fail(refused ? new LostRequestException(text, true) : new IOException(text));
             context.close();
+        } else if (event instanceof Http2GoAwayFrame) {
+            // Only the streams that the server hasn't begun get this event.
+            fail(new LostRequestException("the server is closing the connection", true));
         }
         context.fireUserEventTriggered(event);
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        fail(new IOException("the connection was closed before the response was complete"));
+        fail(
+                new LostRequestException(
+                        "the connection was closed before the response was complete", false));
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        fail(cause instanceof IOException failure ? failure : new IOException(cause));
+        fail(lost(cause instanceof IOException failure ? failure : new IOException(cause)));
         context.close();
+    }
+
+    /** Marks a failure to read or write as the end of the connection, unless TLS has refused. */
+    static IOException lost(IOException cause) {
+        if (cause instanceof SSLException) {
+            return cause;
+        }
+        IOException lost =
+                new LostRequestException(
+                        Objects.toString(cause.getMessage(), "the connection was closed"), false);
+        lost.initCause(cause);
+        return lost;
     }
 
     /** Fails the request, unless the response is complete or has failed already. */

@@ -4,7 +4,7 @@ package io.jarnetes.kubeclient.http;
  * A complete response.
  *
  * @param code the HTTP status code
- * @param retryAfterSeconds from the header Retry-After; 0 for none
+ * @param retryAfterSeconds from the header Retry-After; negative for none
  */
 public record ClientResponse(int code, int retryAfterSeconds, byte[] body) {
 

@@ -5,6 +5,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.HttpClientCodec;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http2.DefaultHttp2PingFrame;
 import io.netty.handler.codec.http2.Http2Connection;
@@ -108,8 +109,24 @@ abstract sealed class PooledConnection {
 
         Http1(Channel channel) {
             super(channel);
+            // One sees bytes between two requests, the other what came along with a response.
+            channel.pipeline().addLast(new Unasked(), new HttpClientCodec());
+            channel.pipeline().addLast(LAST, new Unasked());
             // Between two requests, nobody else is there to handle a reset by the server.
-            channel.pipeline().addLast(LAST, new CloseOnError());
+            channel.pipeline().addLast(new CloseOnError());
+        }
+
+        /** Closes an idle connection on which anything arrives, such as a 408. */
+        private final class Unasked extends ChannelInboundHandlerAdapter {
+            @Override
+            public void channelRead(ChannelHandlerContext context, Object message) {
+                if (idle()) {
+                    ReferenceCountUtil.release(message);
+                    retire();
+                } else {
+                    context.fireChannelRead(message);
+                }
+            }
         }
 
         @Override
@@ -137,7 +154,7 @@ abstract sealed class PooledConnection {
         channel.writeAndFlush(request)
                 .addListener(written -> {
                     if (!written.isSuccess()) {
-                        exchange.fail(failure(written.cause()));
+                        exchange.fail(ClientExchange.lost(failure(written.cause())));
                         channel.close();
                     }
                 });
@@ -175,8 +192,8 @@ abstract sealed class PooledConnection {
         private static final int CONNECTION_WINDOW_BYTES = 1 << 30;
         private static final int MAX_HEADER_BYTES = 1 << 20;
 
-        /** After this much silence the connection is pinged, and closed if it stays silent. */
-        private static final int SILENCE_SECONDS = 30;
+        /** As in client-go, two such silences lead to a ping, and a third ends the connection. */
+        private static final int SILENCE_SECONDS = 15;
 
         private static final int DEFAULT_LIMIT = 100;
 
@@ -265,7 +282,7 @@ abstract sealed class PooledConnection {
         private final class Control extends ChannelInboundHandlerAdapter {
             private final Consumer<PooledConnection> ready;
             private boolean started;
-            private boolean asked;
+            private int silences;
 
             Control(Consumer<PooledConnection> ready) {
                 this.ready = ready;
@@ -274,7 +291,6 @@ abstract sealed class PooledConnection {
             @Override
             public void channelRead(ChannelHandlerContext context, Object frame)
                     throws Http2Exception {
-                asked = false;
                 if (frame instanceof Http2SettingsFrame settings) {
                     Long most = settings.settings().maxConcurrentStreams();
                     limit =
@@ -307,12 +323,12 @@ abstract sealed class PooledConnection {
             @Override
             public void userEventTriggered(ChannelHandlerContext context, Object event) {
                 if (event instanceof IdleStateEvent idle && idle.state() == IdleState.READER_IDLE) {
-                    if (asked) {
+                    silences = idle.isFirst() ? 1 : silences + 1;
+                    if (silences == 2) {
+                        context.writeAndFlush(new DefaultHttp2PingFrame(System.nanoTime()));
+                    } else if (silences > 2) {
                         context.close();
-                        return;
                     }
-                    asked = true;
-                    context.writeAndFlush(new DefaultHttp2PingFrame(System.nanoTime()));
                 }
                 context.fireUserEventTriggered(event);
             }

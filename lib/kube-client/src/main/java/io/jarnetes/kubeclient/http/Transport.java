@@ -10,7 +10,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
-import io.netty.handler.codec.http.HttpClientCodec;
 import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
@@ -289,7 +288,6 @@ public final class Transport implements AutoCloseable {
     }
 
     private void http1(Channel channel) {
-        channel.pipeline().addLast(new HttpClientCodec());
         connected(new PooledConnection.Http1(channel));
     }
 

@@ -5,6 +5,7 @@ import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.StoppedException;
+import io.jarnetes.kubeclient.http.Body;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import java.io.IOException;
@@ -257,8 +258,10 @@ final class Reflector implements Runnable, AutoCloseable {
                         + seconds
                         + (query.isEmpty() ? "" : "&" + query);
         String version = from;
-        try (InputStream body = client.stream(address, content.ofWatch, HEAD_TIMEOUT);
+        try (Body body = client.stream(address, content.ofWatch, HEAD_TIMEOUT);
                 WatchLines lines = new WatchLines(body, parts, this::skip)) {
+            // The server should have ended the watch by then. HTTP/1.1 has no pings to notice it.
+            body.limitSilence(HEAD_TIMEOUT.plusSeconds(seconds));
             stream = body;
             failing = false;
             if (closed) {
