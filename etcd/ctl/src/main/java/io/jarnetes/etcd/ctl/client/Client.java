@@ -13,6 +13,7 @@ import io.jarnetes.etcd.proto.etcdserverpb.AuthenticateRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthenticateResponse;
 import io.jarnetes.etcd.rpc.wire.Code;
 import io.jarnetes.etcd.rpc.wire.Framing;
+import io.jarnetes.etcd.rpc.wire.Retries;
 import io.jarnetes.etcd.rpc.wire.Timeouts;
 import java.util.HashMap;
 import java.util.List;
@@ -22,15 +23,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Calls a cluster. */
+/** Calls a cluster, and tries again as {@link Retries} allows. */
 public final class Client implements AutoCloseable {
 
     private static final int MAX_ATTEMPTS = 100;
     private static final long BACKOFF_MILLIS = 25;
 
-    private static final String USER_EMPTY = "etcdserver: user name is empty";
-    private static final List<String> TOKEN_ERRORS =
-            List.of("etcdserver: invalid auth token", "etcdserver: revision of auth store is old");
+    private static final String LOGIN = "/etcdserverpb.Auth/Authenticate";
 
     private final ClientConfig config;
     private final Connections connections;
@@ -53,8 +52,11 @@ public final class Client implements AutoCloseable {
         target =
                 "etcd-endpoints://0x%x/%s"
                         .formatted(System.identityHashCode(this), endpoints.getFirst().authority());
-        if (config.login() != null) {
-            login(Deadline.forServer(config.dialTimeout()));
+        ClientConfig.Login login = config.login();
+        if (login != null && !login.token().isEmpty()) {
+            token = login.token();
+        } else if (login != null) {
+            login(false, Deadline.forServer(config.dialTimeout()));
         }
     }
 
@@ -69,32 +71,33 @@ public final class Client implements AutoCloseable {
         };
     }
 
-    private void login(Deadline deadline) {
+    /**
+     * Gets a new token; returns false if the client has no password. Other threads use the old
+     * token meanwhile, because without one they would act as nobody, or as the certificate's user.
+     *
+     * @param insists whether to try again if a member is unavailable
+     * @throws ClientException if the login fails
+     */
+    boolean login(boolean insists, Deadline deadline) {
         ClientConfig.Login login = config.login();
-        if (login != null && !login.token().isEmpty()) {
-            token = login.token();
-            return;
-        }
         if (login == null || login.user().isEmpty() || login.password().isEmpty()) {
-            return;
+            return false;
         }
-        token = null;
+        AuthenticateRequest request =
+                AuthenticateRequest.newBuilder()
+                        .setName(login.user())
+                        .setPassword(login.password())
+                        .build();
         try {
-            token =
-                    call(
-                                    Method.write(
-                                            "Auth/Authenticate", AuthenticateResponse.parser()),
-                                    AuthenticateRequest.newBuilder()
-                                            .setName(login.user())
-                                            .setPassword(login.password())
-                                            .build(),
-                                    deadline)
-                            .getToken();
+            var method = new Method<>(LOGIN, AuthenticateResponse.parser(), insists);
+            token = call(method, request, deadline).getToken();
         } catch (ClientException e) {
             if (!e.text().equals("etcdserver: authentication is not enabled")) {
                 throw e;
             }
+            token = null;
         }
+        return true;
     }
 
     /** Makes calls fail at once if no member can be reached, instead of waiting for one. */
@@ -110,7 +113,6 @@ public final class Client implements AutoCloseable {
     public <R> R call(Method<R> method, MessageLite request, Deadline deadline) {
         byte[] bytes = request.toByteArray();
         for (int attempt = 0; ; attempt++) {
-            pause(attempt, deadline);
             BlockingConnection connection = null;
             try {
                 connection = connections.next(deadline);
@@ -120,7 +122,7 @@ public final class Client implements AutoCloseable {
                 if (!e.isUnseen()) {
                     log.failed(target, connection, method.path(), attempt, e);
                 }
-                if (attempt + 1 >= MAX_ATTEMPTS || !again(method, e, deadline)) {
+                if (!again(method.path(), method.repeatable(), attempt + 1, e, deadline)) {
                     throw ClientException.of(e);
                 }
             }
@@ -129,7 +131,8 @@ public final class Client implements AutoCloseable {
 
     private <R> R attempt(
             BlockingConnection connection, Method<R> method, byte[] request, Deadline deadline) {
-        try (BlockingCall call = connection.start(method.path(), metadata(false), deadline)) {
+        String path = method.path();
+        try (BlockingCall call = connection.start(path, metadata(path, false), deadline)) {
             call.send(request, true);
             byte[] answer = call.receive();
             if (answer == null) {
@@ -163,7 +166,7 @@ public final class Client implements AutoCloseable {
      */
     private void pause(int attempt, Deadline deadline) {
         int quorum = config.endpoints().size() / 2 + 1;
-        if (attempt == 0 || attempt % quorum != 0) {
+        if (attempt % quorum != 0) {
             return;
         }
         long jitter = ThreadLocalRandom.current().nextLong(-BACKOFF_MILLIS / 10, 3);
@@ -176,20 +179,46 @@ public final class Client implements AutoCloseable {
         }
     }
 
-    private boolean again(Method<?> method, RpcException failure, Deadline deadline) {
-        if (failure.code() == Code.DEADLINE_EXCEEDED || failure.code() == Code.CANCELED) {
+    /**
+     * Decides whether to repeat a failed call. If so, it logs in and pauses as needed.
+     *
+     * @param attempts how many have failed
+     */
+    boolean again(
+            String path, boolean repeatable, int attempts, RpcException failure, Deadline limit) {
+        if (attempts >= MAX_ATTEMPTS) {
             return false;
         }
-        if (failure.description().equals(ErrorTexts.LEARNER) && config.endpoints().size() > 1) {
-            return true;
+        String why = failure.description();
+        boolean again;
+        if (Retries.needsLogin(why) && !path.equals(LOGIN)) {
+            // A certificate's user has no token, but can also meet a change of the permissions.
+            again =
+                    login(true, limit)
+                            || (token == null && why.equals(ErrorTexts.OLD_AUTH_REVISION));
+        } else {
+            boolean harmless = repeatable || failure.isUnseen();
+            again = Retries.mayRepeat(failure.code(), why, harmless, config.endpoints().size());
         }
-        boolean lostLogin = failure.description().equals(USER_EMPTY) && config.login() != null;
-        if (!method.path().endsWith("/Authenticate")
-                && (lostLogin || TOKEN_ERRORS.contains(failure.description()))) {
-            login(deadline);
-            return true;
+        if (again) {
+            pause(attempts, limit);
         }
-        return failure.code() == Code.UNAVAILABLE && (method.repeatable() || failure.isUnseen());
+        return again;
+    }
+
+    /** Whether a stream that has failed like this may be opened again, without a new login. */
+    boolean mayReopen(RpcException failure) {
+        int members = config.endpoints().size();
+        return !Thread.currentThread().isInterrupted()
+                && Retries.mayReopen(failure.code(), failure.description(), members);
+    }
+
+    /** Pauses before a stream is opened again. */
+    static void rest(int earlierPauses, Deadline deadline) {
+        try (var _ = deadline.waiting()) {
+            LockSupport.parkNanos(
+                    TimeUnit.MILLISECONDS.toNanos(Retries.pauseMillis(earlierPauses)));
+        }
     }
 
     /**
@@ -202,23 +231,30 @@ public final class Client implements AutoCloseable {
      */
     public BlockingCall stream(
             String name, boolean needsLeader, Deadline connected, Deadline deadline) {
-        try {
-            return connections
-                    .next(connected)
-                    .start("/etcdserverpb." + name, metadata(needsLeader), deadline);
-        } catch (RpcException e) {
-            throw ClientException.of(e);
+        String path = "/etcdserverpb." + name;
+        for (int pauses = 0; ; pauses++) {
+            try {
+                return connections
+                        .next(connected)
+                        .start(path, metadata(path, needsLeader), deadline);
+            } catch (RpcException e) {
+                // The connection may have been lost just after it was chosen.
+                if (!e.isUnseen() || connected.passed()) {
+                    throw ClientException.of(e);
+                }
+                rest(pauses, connected);
+            }
         }
     }
 
-    private Map<String, String> metadata(boolean needsLeader) {
+    private Map<String, String> metadata(String path, boolean needsLeader) {
         Map<String, String> metadata = new HashMap<>();
         metadata.put(MetadataNames.CLIENT_API_VERSION, log.apiVersion());
         if (needsLeader) {
             metadata.put(MetadataNames.HAS_LEADER, "true");
         }
         String current = token;
-        if (current != null) {
+        if (current != null && !path.equals(LOGIN)) {
             metadata.put(MetadataNames.TOKEN, current);
         }
         return metadata;

@@ -9,14 +9,14 @@ public final class ClientException extends RuntimeException {
 
     private final boolean unavailable;
 
-    private ClientException(RpcException failure) {
-        super(text(failure), null, false, false);
-        unavailable = failure.code() == Code.UNAVAILABLE;
+    ClientException(String text, boolean unavailable) {
+        super(text, null, false, false);
+        this.unavailable = unavailable;
     }
 
     /** Translates the failure of a call. */
     public static ClientException of(RpcException failure) {
-        return new ClientException(failure);
+        return new ClientException(text(failure), failure.code() == Code.UNAVAILABLE);
     }
 
     /**

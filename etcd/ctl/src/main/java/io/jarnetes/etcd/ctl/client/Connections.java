@@ -4,7 +4,7 @@ import io.jarnetes.etcd.ctl.rpc.BlockingConnection;
 import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.etcd.ctl.rpc.RpcException;
 import io.jarnetes.etcd.rpc.wire.Code;
-import java.time.Duration;
+import io.jarnetes.etcd.rpc.wire.Retries;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -12,27 +12,42 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Connections to all members, which are opened at the same time and used in turn. The first open
- * connection is used first, so an unreachable member causes no delay.
+ * connection is used first, so an unreachable member causes no delay. A member whose connection is
+ * lost is dialed again when a call begins, even if others could take that call.
  *
  * <p>{@code this} guards all state.
  */
 final class Connections implements AutoCloseable {
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
-
-    /** Retry often, or a command could time out although the member has just started. */
-    private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
-
-    private final List<Endpoint> endpoints;
+    private final List<Member> members = new ArrayList<>();
     private final Dialers dialers;
-    private final List<BlockingConnection> open = new ArrayList<>();
-    private int dialling;
     private int turn;
     private boolean closed;
     private boolean failsFast;
     private @Nullable String problem;
 
+    private static final class Member {
+        final Endpoint endpoint;
+        @Nullable BlockingConnection connection;
+        boolean dialling;
+        long dialedAt;
+
+        Member(Endpoint endpoint) {
+            this.endpoint = endpoint;
+        }
+
+        boolean isOpen() {
+            return connection != null && connection.isOpen();
+        }
+
+        boolean isLost() {
+            return !dialling && !isOpen();
+        }
+    }
+
     Connections(List<Endpoint> endpoints, Dialers dialers) {
-        this.endpoints = endpoints;
+        for (Endpoint endpoint : endpoints) {
+            members.add(new Member(endpoint));
+        }
         this.dialers = dialers;
     }
 
@@ -42,51 +57,81 @@ final class Connections implements AutoCloseable {
      * @throws RpcException if there is none by the deadline
      */
     BlockingConnection next(Deadline deadline) {
-        Duration pause = FIRST_PAUSE;
-        while (true) {
-            BlockingConnection connection = current();
-            if (connection != null) {
-                return connection;
-            }
-            if (endpoints.size() == 1) {
-                // With a single member, connect on this thread.
-                connection = dial(endpoints.getFirst(), deadline);
-                if (connection != null) {
-                    return connection;
-                }
-            } else {
-                connection = dialAll(deadline);
-                if (connection != null) {
-                    return connection;
-                }
-            }
-            rest(pause, deadline);
-            pause =
-                    pause.multipliedBy(2).compareTo(LONGEST_PAUSE) < 0
-                            ? pause.multipliedBy(2)
-                            : LONGEST_PAUSE;
+        BlockingConnection connection = current(deadline);
+        for (int pauses = 0; connection == null; pauses++) {
+            dialLost(deadline);
+            connection = awaitOpen(pauses, deadline);
         }
+        return connection;
     }
 
     synchronized void failFast() {
         failsFast = true;
     }
 
-    private synchronized @Nullable BlockingConnection current() {
-        open.removeIf(connection -> !connection.isOpen());
-        return open.isEmpty() ? null : open.get(turn++ % open.size());
+    /** The open connection whose turn it is. If there is one, lost members are dialed meanwhile. */
+    private synchronized @Nullable BlockingConnection current(Deadline deadline) {
+        if (closed) {
+            throw new RpcException(Code.CANCELED, "context canceled");
+        }
+        for (int tried = 0; tried < members.size(); tried++) {
+            Member member = members.get(turn);
+            turn = (turn + 1) % members.size();
+            if (member.isOpen()) {
+                dialSpares(deadline);
+                return member.connection;
+            }
+        }
+        return null;
     }
 
-    private @Nullable BlockingConnection dial(Endpoint endpoint, Deadline deadline) {
-        try {
-            BlockingConnection connection = dialers.current().dial(endpoint, deadline);
-            synchronized (this) {
-                if (!closed) {
-                    open.add(connection);
-                    return connection;
-                }
+    private void dialSpares(Deadline deadline) {
+        for (Member member : members) {
+            if (member.isLost()
+                    && TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - member.dialedAt)
+                            >= Retries.redialMillis(true, 0)) {
+                dialInBackground(member, deadline);
             }
-            connection.close();
+        }
+    }
+
+    private void dialLost(Deadline deadline) {
+        Member first = members.getFirst();
+        synchronized (this) {
+            if (members.size() > 1) {
+                for (Member member : members) {
+                    if (member.isLost()) {
+                        dialInBackground(member, deadline);
+                    }
+                }
+                return;
+            }
+            if (!first.isLost()) {
+                return;
+            }
+            first.dialling = true;
+        }
+        // With a single member, connect on this thread.
+        dial(first, deadline);
+    }
+
+    private void dialInBackground(Member member, Deadline deadline) {
+        member.dialling = true;
+        Deadline.Span help = deadline.helping();
+        Thread.ofPlatform()
+                .daemon()
+                .name("etcdctl-dial")
+                .start(() -> {
+                    try (help) {
+                        dial(member, deadline);
+                    }
+                });
+    }
+
+    private void dial(Member member, Deadline deadline) {
+        BlockingConnection connection = null;
+        try {
+            connection = dialers.current().dial(member.endpoint, deadline);
         } catch (DialException e) {
             synchronized (this) {
                 // An earlier error says more than a time-out. A socket can time out before the
@@ -95,55 +140,43 @@ final class Connections implements AutoCloseable {
                     problem = e.getMessage();
                 }
             }
+        } finally {
+            dialed(member, connection);
         }
-        return null;
     }
 
-    /** Connects to all members; returns null if none can be reached. */
-    private @Nullable BlockingConnection dialAll(Deadline deadline) {
-        synchronized (this) {
-            if (dialling == 0) {
-                dialling = endpoints.size();
-                for (Endpoint endpoint : endpoints) {
-                    Deadline.Span help = deadline.helping();
-                    Thread.ofPlatform()
-                            .daemon()
-                            .name("etcdctl-dial")
-                            .start(() -> {
-                                try (help) {
-                                    dial(endpoint, deadline);
-                                }
-                                synchronized (this) {
-                                    dialling--;
-                                    notifyAll();
-                                }
-                            });
-                }
-            }
-            while (open.isEmpty() && dialling > 0) {
-                await(deadline.leftNanos(), deadline);
-            }
+    private synchronized void dialed(Member member, @Nullable BlockingConnection connection) {
+        member.connection = connection;
+        member.dialling = false;
+        member.dialedAt = System.nanoTime();
+        if (closed && connection != null) {
+            connection.close();
         }
-        return current();
+        notifyAll();
     }
 
-    private synchronized void rest(Duration pause, Deadline deadline) {
-        if (failsFast) {
-            throw late();
-        }
-        long end = System.nanoTime() + Math.min(pause.toNanos(), deadline.leftNanos());
-        while (open.isEmpty() && System.nanoTime() - end < 0) {
-            await(Math.max(1, end - System.nanoTime()), deadline);
-        }
-        if (deadline.passed()) {
-            throw late();
+    /** Waits for a connection; returns null when it is time to dial again. */
+    private synchronized @Nullable BlockingConnection awaitOpen(int pauses, Deadline deadline) {
+        long began = System.nanoTime();
+        while (true) {
+            BlockingConnection connection = current(deadline);
+            if (connection != null) {
+                return connection;
+            }
+            if (deadline.passed() || (failsFast && members.stream().allMatch(Member::isLost))) {
+                throw late();
+            }
+            long left =
+                    TimeUnit.MILLISECONDS.toNanos(Retries.redialMillis(false, pauses))
+                            - (System.nanoTime() - began);
+            if (left <= 0) {
+                return null;
+            }
+            await(Math.min(left, deadline.leftNanos()), deadline);
         }
     }
 
     private void await(long nanos, Deadline deadline) {
-        if (nanos <= 0) {
-            throw late();
-        }
         try (var _ = deadline.waiting()) {
             TimeUnit.NANOSECONDS.timedWait(this, nanos);
         } catch (InterruptedException e) {
@@ -163,7 +196,11 @@ final class Connections implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
-        open.forEach(BlockingConnection::close);
-        open.clear();
+        for (Member member : members) {
+            if (member.connection != null) {
+                member.connection.close();
+            }
+        }
+        notifyAll();
     }
 }

@@ -3,6 +3,7 @@ package io.jarnetes.etcd.ctl.client;
 import io.jarnetes.etcd.rpc.wire.Silence;
 import io.jarnetes.text.pem.TlsException;
 import java.io.File;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * client, such as the console's, outlasts their renewal.
  */
 final class Dialers {
+    private static final Duration NO_PINGS = Duration.ofDays(365);
+    private static final Duration GO_PING_TIMEOUT = Duration.ofSeconds(20);
 
     private final ClientConfig config;
     private final Endpoint first;
@@ -41,10 +44,13 @@ final class Dialers {
     }
 
     private static Dialer dialer(ClientConfig config, Endpoint first) {
+        // As in Go, a time of 0 turns pings off, and a time-out of 0 means the default.
+        Duration time = config.keepAliveTime();
+        Duration timeout = config.keepAliveTimeout();
         return new Dialer(
                 Client.security(config, first),
-                Silence.clientInterval(config.keepAliveTime()),
-                config.keepAliveTimeout());
+                time.isPositive() ? Silence.clientInterval(time) : NO_PINGS,
+                timeout.isPositive() ? timeout : GO_PING_TIMEOUT);
     }
 
     private static List<Long> modified(@Nullable Security tls) {

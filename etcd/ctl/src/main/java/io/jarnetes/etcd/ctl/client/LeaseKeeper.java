@@ -7,19 +7,36 @@ import io.jarnetes.etcd.ctl.rpc.RpcException;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseKeepAliveRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseKeepAliveResponse;
 import io.jarnetes.etcd.rpc.wire.Code;
+import io.jarnetes.etcd.rpc.wire.Retries;
 import java.time.Duration;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps one lease alive as long as the caller keeps calling {@link #next}. */
+/**
+ * Keeps one lease alive as long as the caller keeps calling {@link #next}.
+ *
+ * <p>No error ends a renewal before the lease's time is over. A silent member is noticed only after
+ * a short lease has expired, so an unanswered renewal is sent again, to the next member. Earlier
+ * attempts stay open on their own threads, because their member may only be slow.
+ */
 public final class LeaseKeeper implements AutoCloseable {
     private static final String NAME = "Lease/LeaseKeepAlive";
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(500);
+
+    /** Limits the number of open attempts. */
+    private static final Duration LONGEST_ATTEMPT = Duration.ofSeconds(20);
 
     private final Client client;
     private final long id;
-    private @Nullable BlockingCall call;
+
+    /** The stream that answered last, unless an attempt is using it. */
+    private final AtomicReference<@Nullable BlockingCall> idle = new AtomicReference<>();
+
+    private volatile boolean closed;
     private long dueNanos;
     private Deadline end;
 
@@ -46,56 +63,104 @@ public final class LeaseKeeper implements AutoCloseable {
                 return null;
             }
         }
-        while (!end.passed()) {
-            try {
-                LeaseKeepAliveResponse response = renew(end);
-                if (response.getTTL() <= 0) {
-                    return null;
-                }
-                Duration life = Duration.ofSeconds(response.getTTL());
-                end = Deadline.in(life);
-                dueNanos = System.nanoTime() + life.toNanos() / 3;
-                return response;
-            } catch (RpcException e) {
-                if (e.code() != Code.UNAVAILABLE && e.code() != Code.INTERNAL) {
-                    return null;
-                }
-                call = null;
-                try (var _ = end.waiting()) {
-                    LockSupport.parkNanos(PAUSE_NANOS);
-                }
-            } catch (ClientException e) {
+        BlockingQueue<LeaseKeepAliveResponse> answers = new ArrayBlockingQueue<>(1);
+        LeaseKeepAliveResponse response = null;
+        while (response == null) {
+            if (closed || end.passed() || Thread.currentThread().isInterrupted()) {
                 return null;
             }
+            attempt(answers, end.atMost(LONGEST_ATTEMPT));
+            response = await(answers, end.atMost(BETWEEN_ATTEMPTS));
         }
-        return null;
+        if (response.getTTL() <= 0) {
+            return null;
+        }
+        Duration life = Duration.ofSeconds(response.getTTL());
+        end = Deadline.in(life);
+        dueNanos = System.nanoTime() + life.toNanos() / 3;
+        return response;
+    }
+
+    private void attempt(BlockingQueue<LeaseKeepAliveResponse> answers, Deadline deadline) {
+        Deadline.Span help = deadline.helping();
+        Thread.ofPlatform()
+                .daemon()
+                .name("etcdctl-renew")
+                .start(() -> {
+                    try (help) {
+                        answers.offer(renew(true, deadline));
+                    } catch (RpcException | ClientException e) {
+                        // The next attempt follows.
+                    }
+                });
+    }
+
+    private static @Nullable LeaseKeepAliveResponse await(
+            BlockingQueue<LeaseKeepAliveResponse> answers, Deadline deadline) {
+        LeaseKeepAliveResponse response = null;
+        try (var _ = deadline.waiting()) {
+            while (response == null && !deadline.passed()) {
+                response = answers.poll(deadline.leftNanos() + 1_000_000, TimeUnit.NANOSECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return response;
     }
 
     /**
      * Renews the lease once.
      *
-     * @throws ClientException if the lease doesn't exist or no member answers
+     * @throws ClientException if the lease doesn't exist, or a member refuses for good
      */
     public LeaseKeepAliveResponse once(Deadline deadline) {
-        try {
-            LeaseKeepAliveResponse response = renew(deadline);
-            if (response.getTTL() <= 0) {
-                throw new RpcException(Code.NOT_FOUND, "etcdserver: requested lease not found");
+        for (int pauses = 0; ; pauses++) {
+            try {
+                LeaseKeepAliveResponse response = renew(false, deadline);
+                if (response.getTTL() <= 0) {
+                    throw new RpcException(Code.NOT_FOUND, "etcdserver: requested lease not found");
+                }
+                return response;
+            } catch (RpcException e) {
+                if (!client.mayReopen(e)) {
+                    throw ClientException.of(e);
+                }
+                Client.rest(pauses, deadline);
             }
-            return response;
-        } catch (RpcException e) {
-            throw ClientException.of(e);
         }
     }
 
-    private LeaseKeepAliveResponse renew(Deadline deadline) {
-        BlockingCall current = call;
-        if (current == null) {
-            current = client.stream(NAME, true, deadline, Deadline.NEVER);
-            call = current;
+    private LeaseKeepAliveResponse renew(boolean needsLeader, Deadline deadline) {
+        try {
+            return exchange(needsLeader, deadline);
+        } catch (RpcException e) {
+            if (Retries.needsLogin(e.description()) && client.login(true, deadline)) {
+                return exchange(needsLeader, deadline);
+            }
+            throw e;
         }
-        current.send(LeaseKeepAliveRequest.newBuilder().setID(id).build().toByteArray(), false);
-        byte[] message = current.receive(deadline);
+    }
+
+    private LeaseKeepAliveResponse exchange(boolean needsLeader, Deadline deadline) {
+        BlockingCall call = idle.getAndSet(null);
+        if (call == null) {
+            call = client.stream(NAME, needsLeader, deadline, Deadline.NEVER);
+        }
+        try {
+            call.send(LeaseKeepAliveRequest.newBuilder().setID(id).build().toByteArray(), false);
+            LeaseKeepAliveResponse response = parse(call.receive(deadline));
+            if (!closed && idle.compareAndSet(null, call)) {
+                call = null;
+            }
+            return response;
+        } finally {
+            if (call != null) {
+                call.close();
+            }
+        }
+    }
+
+    private static LeaseKeepAliveResponse parse(byte @Nullable [] message) {
         if (message == null) {
             throw new RpcException(Code.UNAVAILABLE, "the member ended the stream");
         }
@@ -108,6 +173,8 @@ public final class LeaseKeeper implements AutoCloseable {
 
     @Override
     public void close() {
+        closed = true;
+        BlockingCall call = idle.getAndSet(null);
         if (call != null) {
             call.close();
         }

@@ -9,7 +9,7 @@ import com.google.protobuf.Parser;
  * @param repeatable whether the call may be repeated without harm
  */
 public record Method<R>(String path, Parser<R> parser, boolean repeatable) {
-    /** A method that only reads. */
+    /** A method that only reads, or whose repetition does no harm, such as a lease's grant. */
     public static <R> Method<R> read(String name, Parser<R> parser) {
         return new Method<>("/etcdserverpb." + name, parser, true);
     }

@@ -12,6 +12,7 @@ import io.jarnetes.etcd.ctl.rpc.BlockingCall;
 import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.etcd.ctl.rpc.RpcException;
 import io.jarnetes.etcd.ctl.text.Bytes;
+import io.jarnetes.etcd.proto.ErrorTexts;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.ResponseHeader;
 import io.jarnetes.etcd.proto.mvccpb.KeyValue;
@@ -96,7 +97,7 @@ final class PolledMember implements AutoCloseable {
             call.receive();
             return true;
         } catch (RpcException e) {
-            if (e.description().endsWith("no leader")) {
+            if (e.description().equals(ErrorTexts.NO_LEADER)) {
                 return false;
             }
             throw ClientException.of(e);

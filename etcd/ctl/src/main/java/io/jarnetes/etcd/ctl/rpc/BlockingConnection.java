@@ -366,12 +366,13 @@ public final class BlockingConnection implements AutoCloseable {
         }
     }
 
-    /** Cancels a call whose result isn't needed any more. */
+    /** Cancels a call whose result isn't needed any more, and wakes whoever waits for it. */
     void cancel(BlockingCall call) {
         synchronized (this) {
             if (calls.remove(call.stream()) == null) {
                 return;
             }
+            call.end(new RpcException(Code.CANCELED, "context canceled"));
             writing++;
         }
         tell(frames -> frames.reset(call.stream(), Http2.CANCEL));

@@ -3,8 +3,9 @@
  * headers, cutting messages, statuses, time-outs, flow control, keep-alive and retries. Texts of
  * errors follow Go's gRPC.
  *
- * <p>The package uses only the JDK, because etcdctl is done before Netty and grpc-java would have
- * started. Threads: it starts none, and each object is guarded by its connection.
+ * <p>The package uses only the JDK and the constants of {@code ErrorTexts}, because etcdctl is done
+ * before Netty and grpc-java would have started. Threads: it starts none, and each object is
+ * guarded by its connection.
  */
 @NullMarked
 package io.jarnetes.etcd.rpc.wire;

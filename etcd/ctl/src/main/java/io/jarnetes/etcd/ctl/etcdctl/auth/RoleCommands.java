@@ -134,11 +134,10 @@ public final class RoleCommands {
             }
             session.show(
                     new Roles(
-                            ask(
-                                    session,
-                                    "RoleList",
-                                    AuthRoleListResponse.parser(),
-                                    AuthRoleListRequest.getDefaultInstance())));
+                            session.ask(
+                                    Method.read("Auth/RoleList", AuthRoleListResponse.parser()),
+                                    AuthRoleListRequest.getDefaultInstance(),
+                                    Deadline.NEVER)));
         });
     }
 

@@ -249,11 +249,10 @@ public final class UserCommands {
             count(args, 0, "user list command requires no arguments");
             session.show(
                     new Users(
-                            ask(
-                                    session,
-                                    "UserList",
-                                    AuthUserListResponse.parser(),
-                                    AuthUserListRequest.getDefaultInstance())));
+                            session.ask(
+                                    Method.read("Auth/UserList", AuthUserListResponse.parser()),
+                                    AuthUserListRequest.getDefaultInstance(),
+                                    Deadline.NEVER)));
         });
     }
 

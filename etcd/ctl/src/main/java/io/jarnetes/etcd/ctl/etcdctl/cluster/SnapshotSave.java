@@ -5,10 +5,10 @@ import io.jarnetes.base.log.Log;
 import io.jarnetes.base.log.ZapLog;
 import io.jarnetes.etcd.ctl.client.Client;
 import io.jarnetes.etcd.ctl.client.ClientException;
+import io.jarnetes.etcd.ctl.client.Download;
 import io.jarnetes.etcd.ctl.command.ExitException;
 import io.jarnetes.etcd.ctl.etcdctl.session.Session;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
-import io.jarnetes.etcd.ctl.rpc.BlockingCall;
 import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.etcd.ctl.rpc.RpcException;
 import io.jarnetes.etcd.ctl.text.Bytes;
@@ -94,8 +94,8 @@ final class SnapshotSave {
 
     private void fetch(Client client, FileChannel out, Deadline deadline) throws IOException {
         Progress progress = new Progress(session.tool(), true);
-        try (BlockingCall call = client.stream("Maintenance/Snapshot", false, deadline, deadline)) {
-            call.send(SnapshotRequest.getDefaultInstance().toByteArray(), true);
+        SnapshotRequest request = SnapshotRequest.getDefaultInstance();
+        try (Download call = new Download(client, "Maintenance/Snapshot", request, deadline)) {
             clientLog(236, 212, "opened snapshot stream; downloading");
             log(96, 73, "fetching snapshot", "endpoint", endpoint);
             for (byte[] message = call.receive(); message != null; message = call.receive()) {

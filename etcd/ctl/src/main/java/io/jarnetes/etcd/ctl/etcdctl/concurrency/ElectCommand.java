@@ -59,15 +59,12 @@ public final class ElectCommand {
     private static void campaign(Session session, Client client, String name, String proposal) {
         try (Turn turn = new Turn(client, name, TTL_SECONDS)) {
             Signals signals = new Signals(session.tool());
-            try {
-                turn.await(proposal);
-            } catch (ClientException e) {
-                turn.tryToLeave();
-                throw e;
+            boolean elected = turn.await(proposal) > 0;
+            if (elected) {
+                session.show(new KeyReplies.Got(turn.get(), false));
+                signals.await();
             }
-            session.show(new KeyReplies.Got(turn.get(), false));
-            signals.await();
-            if (turn.isLost()) {
+            if (!elected || turn.isLost()) {
                 throw new ExitException("elect: session expired");
             }
             turn.leave();

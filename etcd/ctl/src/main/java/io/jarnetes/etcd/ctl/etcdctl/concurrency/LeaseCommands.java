@@ -87,7 +87,7 @@ public final class LeaseCommands {
                     ask(
                             session,
                             "failed to revoke lease",
-                            Method.write("Lease/LeaseRevoke", LeaseRevokeResponse.parser()),
+                            Method.read("Lease/LeaseRevoke", LeaseRevokeResponse.parser()),
                             LeaseRevokeRequest.newBuilder().setID(id).build());
             session.show(
                     new Reply.Plain(

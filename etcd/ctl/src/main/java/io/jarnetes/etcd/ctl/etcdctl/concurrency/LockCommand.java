@@ -9,6 +9,7 @@ import io.jarnetes.etcd.ctl.etcdctl.keys.KeyReplies;
 import io.jarnetes.etcd.ctl.etcdctl.session.ChildExit;
 import io.jarnetes.etcd.ctl.etcdctl.session.Session;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
+import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeResponse;
 import java.util.List;
 import java.util.Map;
@@ -38,23 +39,12 @@ public final class LockCommand {
     }
 
     private static void hold(Session session, Turn turn, Signals signals, List<String> command) {
-        long revision;
-        try {
-            revision = turn.await("");
-        } catch (ClientException e) {
-            turn.tryToLeave();
-            throw e;
+        long revision = turn.await("");
+        if (revision == 0) {
+            throw new ExitException("mutex: session is expired");
         }
         if (!command.isEmpty()) {
-            ChildExit done =
-                    ChildExit.run(
-                            session.tool(),
-                            command,
-                            Map.of("ETCD_LOCK_KEY", turn.key(), "ETCD_LOCK_REV", "" + revision));
-            turn.leave();
-            if (done.status() != 0) {
-                throw new ExitException(done.status(), done.problem());
-            }
+            run(session, turn, signals, command, revision);
             return;
         }
         RangeResponse own = turn.get();
@@ -67,5 +57,30 @@ public final class LockCommand {
             throw new ExitException("session expired");
         }
         turn.leave();
+    }
+
+    /** As with upstream, the command runs to its end even if the lock is lost. */
+    private static void run(
+            Session session, Turn turn, Signals signals, List<String> command, long revision) {
+        turn.stopInterrupting();
+        ChildExit done =
+                ChildExit.run(
+                        session.tool(),
+                        command,
+                        Map.of("ETCD_LOCK_KEY", turn.key(), "ETCD_LOCK_REV", "" + revision));
+        try {
+            if (signals.came()) {
+                turn.leave();
+            } else {
+                turn.leave(Deadline.NEVER);
+            }
+        } catch (ClientException e) {
+            if (done.status() == 0) {
+                throw e;
+            }
+        }
+        if (done.status() != 0) {
+            throw new ExitException(done.status(), done.problem());
+        }
     }
 }

@@ -41,7 +41,7 @@ final class Turn implements AutoCloseable {
     private final LeaseKeeper keeper;
     private final Thread owner = Thread.currentThread();
     private volatile boolean lost;
-    private volatile boolean closed;
+    private boolean interrupts = true;
     private long created;
 
     /**
@@ -64,15 +64,20 @@ final class Turn implements AutoCloseable {
     }
 
     private void keep() {
-        while (!closed) {
-            if (keeper.next() == null) {
-                lost = !closed;
-                break;
+        while (keeper.next() != null) {
+            // Each call waits until the next renewal is due.
+        }
+        synchronized (this) {
+            lost = true;
+            if (interrupts) {
+                owner.interrupt();
             }
         }
-        if (lost) {
-            owner.interrupt();
-        }
+    }
+
+    /** From now on, the loss of the lease doesn't interrupt the owner. */
+    synchronized void stopInterrupting() {
+        interrupts = false;
     }
 
     /** Whether the lease has expired, which also ends the turn. */
@@ -88,9 +93,22 @@ final class Turn implements AutoCloseable {
      * Joins the queue, and waits until all earlier keys are gone.
      *
      * @param value the key's value, which others can read
-     * @return the revision at which the turn began
+     * @return the revision at which the turn began; 0 if the place was lost meanwhile
      */
     long await(String value) {
+        try {
+            join(value);
+            return awaitEarlier();
+        } catch (ClientException e) {
+            if (lost) {
+                return 0;
+            }
+            tryToLeave();
+            throw e;
+        }
+    }
+
+    private void join(String value) {
         ByteString own = Bytes.raw(key);
         TxnResponse response =
                 client.call(
@@ -112,15 +130,20 @@ final class Turn implements AutoCloseable {
                                 .build(),
                         Deadline.NEVER);
         created = response.getHeader().getRevision();
-        long revision = created;
-        while (true) {
-            RangeResponse before = lastBefore();
-            revision = Math.max(revision, before.getHeader().getRevision());
-            if (before.getKvsCount() == 0) {
-                return revision;
-            }
-            awaitDelete(before.getKvs(0).getKey(), before.getHeader().getRevision());
+    }
+
+    private long awaitEarlier() {
+        RangeResponse before = lastBefore();
+        if (before.getKvsCount() == 0) {
+            return Math.max(created, before.getHeader().getRevision());
         }
+        while (before.getKvsCount() > 0) {
+            awaitDelete(before.getKvs(0).getKey(), before.getHeader().getRevision());
+            before = lastBefore();
+        }
+        // The lease may have ended since its last renewal, and then the turn is somebody else's.
+        RangeResponse own = get();
+        return own.getKvsCount() == 0 ? 0 : own.getHeader().getRevision();
     }
 
     /** The key directly before this one in the queue. */
@@ -168,15 +191,20 @@ final class Turn implements AutoCloseable {
                 Deadline.NEVER);
     }
 
-    /** Leaves the queue. */
+    /** Leaves the queue, but doesn't keep a user waiting who wants the program to end. */
     void leave() {
+        leave(Deadline.forServer(Duration.ofSeconds(5)));
+    }
+
+    void leave(Deadline deadline) {
         // The key must be deleted even if this thread was interrupted while waiting.
         boolean interrupted = Thread.interrupted();
         try {
+            // Nobody else uses this key, so deleting it twice does no harm.
             client.call(
-                    Method.write("KV/DeleteRange", DeleteRangeResponse.parser()),
+                    Method.read("KV/DeleteRange", DeleteRangeResponse.parser()),
                     DeleteRangeRequest.newBuilder().setKey(Bytes.raw(key)).build(),
-                    Deadline.forServer(Duration.ofSeconds(5)));
+                    deadline);
         } finally {
             if (interrupted) {
                 owner.interrupt();
@@ -185,7 +213,7 @@ final class Turn implements AutoCloseable {
     }
 
     /** Leaves the queue if possible; otherwise the lease will expire. */
-    void tryToLeave() {
+    private void tryToLeave() {
         try {
             leave();
         } catch (ClientException e) {
@@ -195,7 +223,7 @@ final class Turn implements AutoCloseable {
 
     @Override
     public void close() {
-        closed = true;
+        stopInterrupting();
         keeper.close();
     }
 }

@@ -5,6 +5,7 @@ import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
 import io.jarnetes.etcd.ctl.client.Client;
 import io.jarnetes.etcd.ctl.client.ClientException;
+import io.jarnetes.etcd.ctl.client.Download;
 import io.jarnetes.etcd.ctl.command.Command;
 import io.jarnetes.etcd.ctl.command.ExitException;
 import io.jarnetes.etcd.ctl.etcdctl.session.Display;
@@ -12,7 +13,6 @@ import io.jarnetes.etcd.ctl.etcdctl.session.KeyRange;
 import io.jarnetes.etcd.ctl.etcdctl.session.Methods;
 import io.jarnetes.etcd.ctl.etcdctl.session.Session;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
-import io.jarnetes.etcd.ctl.rpc.BlockingCall;
 import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.etcd.ctl.rpc.RpcException;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
@@ -104,8 +104,7 @@ public final class GetCommand {
         Deadline deadline = session.deadline();
         RangeResponse.Builder all = RangeResponse.newBuilder();
         try (Client client = session.client();
-                BlockingCall call = client.stream("KV/RangeStream", false, deadline, deadline)) {
-            call.send(request.toByteArray(), true);
+                Download call = new Download(client, "KV/RangeStream", request, deadline)) {
             for (byte[] part = call.receive(); part != null; part = call.receive()) {
                 all.mergeFrom(RangeStreamResponse.parseFrom(part).getRangeResponse());
             }

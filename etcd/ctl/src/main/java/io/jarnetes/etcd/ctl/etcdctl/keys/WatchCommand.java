@@ -99,7 +99,8 @@ public final class WatchCommand {
         WatchArguments arguments =
                 WatchArguments.of(words.subList(own + 1, words.size()), args, tool.env());
         Client client = session.client();
-        try (Watch watch = new Watch(client, options.request(arguments.keys()))) {
+        try (Watch watch =
+                new Watch(client, options.request(arguments.keys())).endingWithoutLeader()) {
             new WatchPrinter(session, arguments.command()).print(watch);
         }
         throw new ExitException(ExitException.INTERRUPTED, "watch is canceled by the server");
@@ -157,7 +158,7 @@ public final class WatchCommand {
             complain(line, "" + e.getMessage());
             return;
         }
-        Watch watch = new Watch(client, request);
+        Watch watch = new Watch(client, request).endingWithoutLeader();
         watches.add(watch);
         Thread.ofPlatform()
                 .daemon()

@@ -34,7 +34,11 @@ record WatchPrinter(Session session, List<String> command) {
             try {
                 response = watch.next();
             } catch (ClientException e) {
-                session.tool().err().println("watch was canceled (" + Bytes.of(e.text()) + ")");
+                synchronized (session) {
+                    canceled(Bytes.of(e.text()));
+                    WatchResponse empty = WatchResponse.newBuilder().setCanceled(true).build();
+                    session.show(new Watched(empty, session.tool().at37()));
+                }
                 return;
             }
             synchronized (session) {
@@ -54,21 +58,18 @@ record WatchPrinter(Session session, List<String> command) {
     private void show(WatchResponse response) {
         Tool tool = session.tool();
         if (response.getCanceled()) {
-            tool.err().println("watch was canceled (" + reason(response) + ")");
+            canceled(
+                    response.getCompactRevision() != 0
+                            ? "etcdserver: mvcc: required revision has been compacted"
+                            : "etcdserver: mvcc: required revision is a future revision");
         } else if (response.getEventsCount() == 0) {
             tool.out().println("progress notify: " + response.getHeader().getRevision());
         }
         session.show(new Watched(response, tool.at37()));
     }
 
-    private static String reason(WatchResponse response) {
-        if (response.getCompactRevision() != 0) {
-            return "etcdserver: mvcc: required revision has been compacted";
-        }
-        String reason = Bytes.of(response.getCancelReason());
-        return reason.isEmpty()
-                ? "etcdserver: mvcc: required revision is a future revision"
-                : reason;
+    private void canceled(String reason) {
+        session.tool().err().println("watch was canceled (" + reason + ")");
     }
 
     private void run(WatchResponse response, Event event) {
@@ -121,7 +122,7 @@ record WatchPrinter(Session session, List<String> command) {
         public Object json() {
             Map<String, @Nullable Object> fields = new LinkedHashMap<>();
             fields.put("Header", response.getHeader());
-            boolean none = reasons && response.getEventsCount() == 0;
+            boolean none = (reasons || !response.hasHeader()) && response.getEventsCount() == 0;
             fields.put("Events", none ? null : response.getEventsList());
             fields.put("CompactRevision", response.getCompactRevision());
             fields.put("Canceled", response.getCanceled());

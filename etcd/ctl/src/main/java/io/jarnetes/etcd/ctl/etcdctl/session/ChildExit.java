@@ -23,7 +23,8 @@ public record ChildExit(int status, String problem, boolean found) {
     }
 
     /**
-     * Runs a program until it ends. It writes to this program's output.
+     * Runs a program until it ends. It writes to this program's output. An interrupt doesn't end
+     * the wait, or a lock would be released while its command still runs.
      *
      * @param env additional environment variables
      */
@@ -54,12 +55,9 @@ public record ChildExit(int status, String problem, boolean found) {
                 process.getInputStream().transferTo(tool.out());
                 tool.out().flush();
             }
-            return exited(process.waitFor());
+            return exited(process.onExit().join().exitValue());
         } catch (IOException e) {
             return notFound(words.getFirst());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return new ChildExit(1, "signal: interrupt");
         }
     }
 

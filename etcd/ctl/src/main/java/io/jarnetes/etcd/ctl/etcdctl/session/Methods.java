@@ -28,7 +28,7 @@ public final class Methods {
     }
 
     public static Method<LeaseGrantResponse> grant() {
-        return Method.write("Lease/LeaseGrant", LeaseGrantResponse.parser());
+        return Method.read("Lease/LeaseGrant", LeaseGrantResponse.parser());
     }
 
     public static Method<MemberListResponse> memberList() {
@@ -52,7 +52,7 @@ public final class Methods {
     }
 
     public static Method<MoveLeaderResponse> moveLeader() {
-        return Method.write("Maintenance/MoveLeader", MoveLeaderResponse.parser());
+        return Method.read("Maintenance/MoveLeader", MoveLeaderResponse.parser());
     }
 
     public static Method<LeaseTimeToLiveResponse> timeToLive() {
