@@ -9,6 +9,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Mode {@code batch}: requests don't wait; their events are collected and written together. When
@@ -21,6 +22,10 @@ public final class BufferedSink implements AuditSink {
     /** How long closing waits for events that aren't written yet. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
+    /** How many events may be with writers, unless the buffer is larger. */
+    static final int MAX_WRITING_EVENTS = 10_000;
+
+    private final AtomicInteger writing = new AtomicInteger();
     private final AuditSink sink;
     private final Settings settings;
     private final BlockingQueue<AuditEvent> queue;
@@ -85,8 +90,24 @@ public final class BufferedSink implements AuditSink {
                 }
                 tokens--;
             }
-            writers.execute(() -> sink.write(batch));
+            send(batch);
         }
+    }
+
+    /** While a webhook is down, each batch is tried for over a minute, so they would pile up. */
+    private void send(List<AuditEvent> batch) {
+        if (writing.get() >= Math.max(MAX_WRITING_EVENTS, settings.bufferSize)) {
+            metrics.lost("buffered", batch.size(), "too many audit events are still being sent");
+            return;
+        }
+        writing.addAndGet(batch.size());
+        writers.execute(() -> {
+            try {
+                sink.write(batch);
+            } finally {
+                writing.addAndGet(-batch.size());
+            }
+        });
     }
 
     private static void pause(long nanos) {

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -84,6 +85,35 @@ class AuditSinksTest {
             Eventually.until("a batch", () -> batches.contains(List.of("1")));
             sink.write(List.of(id(2)));
             Eventually.until("another batch", () -> batches.contains(List.of("2")));
+        }
+    }
+
+    @Test
+    void batchesDoNotPileUpBehindAStuckWebhook() throws Exception {
+        int most = BufferedSink.MAX_WRITING_EVENTS;
+        Semaphore begun = new Semaphore(0);
+        Semaphore done = new Semaphore(0);
+        AuditSink stuck =
+                new AuditSink() {
+                    @Override
+                    public boolean write(List<AuditEvent> events) {
+                        begun.release();
+                        done.acquireUninterruptibly();
+                        return true;
+                    }
+
+                    @Override
+                    public void close() {}
+                };
+        BufferedSink.Settings settings =
+                new BufferedSink.Settings(most, most, Duration.ofHours(1), 0, 0);
+        try (BufferedSink sink = new BufferedSink(stuck, settings, losses, Log.none())) {
+            sink.write(Collections.nCopies(most, id(1)));
+            begun.acquire();
+            sink.write(Collections.nCopies(most, id(2)));
+            Eventually.until(
+                    "a dropped batch", () -> metrics.text().contains("\"buffered\"} " + most));
+            done.release();
         }
     }
 
