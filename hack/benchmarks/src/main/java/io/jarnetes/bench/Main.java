@@ -10,6 +10,7 @@ import io.jarnetes.bench.controlplane.DefinitionsBench;
 import io.jarnetes.bench.controlplane.GrowthBench;
 import io.jarnetes.bench.controlplane.IdleBench;
 import io.jarnetes.bench.controlplane.LargeBench;
+import io.jarnetes.bench.controlplane.MemberLossBench;
 import io.jarnetes.bench.controlplane.OperatorsBench;
 import io.jarnetes.bench.controlplane.PodsBench;
 import io.jarnetes.bench.controlplane.SchedulerBench;
@@ -141,6 +142,7 @@ final class Main {
             case "deployment" -> StartupBench.firstDeployment(run);
             case "challenges" -> new ChallengesBench(run).run();
             case "idle" -> IdleBench.run(run);
+            case "member-loss" -> MemberLossBench.run(run);
             case "scheduler" -> new SchedulerBench(run).run();
             case "pods" -> PodsBench.run(run);
             case "growth" -> new GrowthBench(run).run();

@@ -44,18 +44,22 @@ final class Faults {
                 refusedWrites(metrics) - refusedAtStart,
                 "all clients' writes",
                 writes(metrics, "..."));
-        int leases = UpstreamCluster.CLIENTS.size();
+        figures.beside(
+                prefix + "leases.lost",
+                "Leases",
+                lostLeases(),
+                "the leaders' Leases",
+                UpstreamCluster.CLIENTS.size());
+        figures.beside(prefix + "nodes.unready", "nodes", everUnready().size(), "all nodes", nodes);
+    }
+
+    /** Each component wins one election at its start, and another after each lost Lease. */
+    int lostLeases() throws IOException, InterruptedException {
         int elections =
                 events("kube-system", "LeaderElection")
                         .mapToInt(event -> event.path("count").asInt(1))
                         .sum();
-        figures.beside(
-                prefix + "leases.lost",
-                "Leases",
-                elections - leases,
-                "the leaders' Leases",
-                leases);
-        figures.beside(prefix + "nodes.unready", "nodes", everUnready().size(), "all nodes", nodes);
+        return elections - UpstreamCluster.CLIENTS.size();
     }
 
     /**

@@ -5,6 +5,7 @@ public enum Section {
     STARTUP("startup", "", "Start-up"),
     DEPLOYMENT("deployment", "", "The first Deployment"),
     IDLE("idle", "", "When nothing happens"),
+    MEMBER_LOSS("member-loss", "", "Losing one member of three"),
     SCHEDULER("scheduler", "", "Pods in thousands"),
     PODS("pods", "", "3,000 Pods in a new cluster"),
     MANY_WATCHERS("growth", "watchers", "Growth: watchers"),
