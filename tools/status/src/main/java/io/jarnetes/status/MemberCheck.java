@@ -38,13 +38,12 @@ final class MemberCheck {
         }
     }
 
-    /** Returns whether every request to etcd can expect an answer. */
+    /** Returns whether the API server's requests to etcd can expect an answer. */
     boolean run() {
         List<String> lost = new ArrayList<>();
         int voters = 0;
         int working = 0;
         int withData = 0;
-        boolean hangs = false;
         boolean hasLeader =
                 members.stream()
                         .map(seen.cluster()::health)
@@ -64,7 +63,6 @@ final class MemberCheck {
                 // A member that only fails its clients still votes, and then there is a leader.
                 boolean disconnected = !hasLeader && found.isMisconfigured(member);
                 working += seen.runs(member) && !isolated && !disconnected ? 1 : 0;
-                hangs |= isolated;
             }
         }
         // Members that `up` doesn't run may make up the quorum.
@@ -76,13 +74,13 @@ final class MemberCheck {
             members.forEach(found::explain);
             return false;
         }
-        checkStopped(lost, quorum, quorum ? effectWithMajority(hasLeader, hangs) : NO_QUORUM);
+        checkStopped(lost, quorum, quorum ? effectWithMajority(hasLeader) : NO_QUORUM);
         checkUnstarted(voters, hasLeader);
         if (found.isEmpty()) {
             checkAgreement();
         }
         checkListEntries();
-        return quorum && hasLeader && !hangs;
+        return quorum && hasLeader;
     }
 
     private boolean hasLostData(String member) {
@@ -109,13 +107,10 @@ final class MemberCheck {
     }
 
     /** A majority that runs may still be electing, or be unable to connect. */
-    private static String effectWithMajority(boolean hasLeader, boolean hangs) {
-        if (!hasLeader) {
-            return "etcd has no leader at the moment, so nothing can be written";
-        }
-        return hangs
-                ? "etcd has its quorum, but some requests of the API server time out"
-                : "etcd has its quorum, but tolerates one failure fewer";
+    private static String effectWithMajority(boolean hasLeader) {
+        return hasLeader
+                ? "etcd has its quorum, but tolerates one failure fewer"
+                : "etcd has no leader at the moment, so nothing can be written";
     }
 
     private void checkStopped(List<String> lost, boolean quorum, String effect) {
