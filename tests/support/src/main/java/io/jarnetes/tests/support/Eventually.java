@@ -7,7 +7,7 @@ import java.util.concurrent.locks.LockSupport;
 /** Waits for conditions, never longer than a bound. A condition that throws doesn't hold yet. */
 public final class Eventually {
     private static final Duration BOUND = Duration.ofSeconds(90);
-    private static final long PAUSE_NANOS = 10_000_000;
+    private static final Duration PAUSE = Duration.ofMillis(10);
 
     private Eventually() {}
 
@@ -17,7 +17,13 @@ public final class Eventually {
      * @throws AssertionError naming {@code what}, with what the condition threw last, after 90 s
      */
     public static void until(String what, Callable<Boolean> condition) {
-        long deadline = System.nanoTime() + BOUND.toNanos();
+        until(what, BOUND, PAUSE, condition);
+    }
+
+    /** The same with another bound, and another pause between two looks. */
+    public static void until(
+            String what, Duration bound, Duration pause, Callable<Boolean> condition) {
+        long deadline = System.nanoTime() + bound.toNanos();
         Throwable last = null;
         while (true) {
             try {
@@ -29,9 +35,9 @@ public final class Eventually {
             }
             if (System.nanoTime() - deadline > 0) {
                 throw new AssertionError(
-                        "timed out after " + BOUND.toSeconds() + " s, waiting for " + what, last);
+                        "timed out after " + bound.toSeconds() + " s, waiting for " + what, last);
             }
-            LockSupport.parkNanos(PAUSE_NANOS);
+            LockSupport.parkNanos(pause.toNanos());
         }
     }
 }

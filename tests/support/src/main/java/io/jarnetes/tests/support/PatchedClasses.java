@@ -45,6 +45,13 @@ public final class PatchedClasses extends ClassLoader {
         return of(target, method, (code, old) -> code.iconst_0().ireturn());
     }
 
+    /** The class file of any class with one method changed, for another process. */
+    public static byte[] bytes(
+            String target, String method, BiConsumer<CodeBuilder, CodeModel> body)
+            throws ClassNotFoundException {
+        return new PatchedClasses(target, method, body).read(target);
+    }
+
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         if (RELOADED.stream().noneMatch(name::startsWith)) {
@@ -57,16 +64,18 @@ public final class PatchedClasses extends ClassLoader {
     }
 
     private Class<?> define(String name) throws ClassNotFoundException {
+        byte[] bytes = read(name);
+        return defineClass(name, bytes, 0, bytes.length);
+    }
+
+    private byte[] read(String name) throws ClassNotFoundException {
         String resource = name.replace('.', '/') + ".class";
         try (InputStream in = getParent().getResourceAsStream(resource)) {
             if (in == null) {
                 throw new ClassNotFoundException(name);
             }
             byte[] bytes = in.readAllBytes();
-            if (name.equals(target)) {
-                bytes = patched(bytes);
-            }
-            return defineClass(name, bytes, 0, bytes.length);
+            return name.equals(target) ? patched(bytes) : bytes;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

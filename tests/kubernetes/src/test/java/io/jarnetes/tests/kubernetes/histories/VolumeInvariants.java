@@ -14,14 +14,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** What must hold for PVs and PVCs, so that no data is lost or given away. */
-final class VolumeInvariants {
+public final class VolumeInvariants {
     private static final String CLAIM = "PersistentVolumeClaim";
     private static final String VOLUME = "PersistentVolume";
 
     private VolumeInvariants() {}
 
     /** At rest, each bound PVC has a PV that names it, so no PV has two. */
-    static void checkBindings(Collection<KubeObject> objects) {
+    public static void checkBindings(Collection<KubeObject> objects) {
         for (KubeObject claim : all(objects, CLAIM).filter(VolumeInvariants::bound).toList()) {
             String name = claim.text("spec", "volumeName");
             assertThat(
