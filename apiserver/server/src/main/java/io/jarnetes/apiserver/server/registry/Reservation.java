@@ -11,6 +11,9 @@ public interface Reservation {
 
                 @Override
                 public void rollBack() {}
+
+                @Override
+                public void abandon() {}
             };
 
     /** The object has been stored. */
@@ -18,6 +21,12 @@ public interface Reservation {
 
     /** The object hasn't been stored, so the allocation is released. */
     void rollBack();
+
+    /**
+     * The object may have been stored or not, so nothing is released, now or later. A leak is
+     * repaired, but an address that two objects have is not.
+     */
+    void abandon();
 
     default void settle(boolean stored) {
         if (stored) {

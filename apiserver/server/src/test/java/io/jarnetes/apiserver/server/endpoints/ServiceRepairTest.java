@@ -59,6 +59,25 @@ class ServiceRepairTest {
     }
 
     @Test
+    void aWriteWithAnUnknownOutcomeKeepsItsAllocations() {
+        etcd.loseAnswers("/registry/services/specs/default/a");
+        assertThat(create("a", "10.0.0.9", 30_009)).isEqualTo(500);
+        assertThat(create("b", "10.0.0.9", 0)).isEqualTo(422);
+        assertThat(create("b", "", 30_009)).isEqualTo(422);
+
+        String changed =
+                api.call("GET", SERVICES + "/a", "").body().toString().replace("30009", "30010");
+        assertThat(api.call("PUT", SERVICES + "/a", changed).status()).isEqualTo(500);
+        assertThat(create("b", "", 30_010)).isEqualTo(422);
+        // The server can't know that the old port is free, so only the repair releases it.
+        assertThat(create("b", "", 30_009)).isEqualTo(422);
+        repair.run();
+        time.advance(Duration.ofSeconds(61));
+        repair.run();
+        assertThat(create("b", "", 30_009)).isEqualTo(201);
+    }
+
+    @Test
     void whatAServiceHasIsAllocatedAgain() {
         create("a", "10.0.0.9", 30_009);
         etcd.delete("/registry/ipaddresses/10.0.0.9");

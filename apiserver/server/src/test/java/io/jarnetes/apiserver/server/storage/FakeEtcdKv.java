@@ -25,6 +25,7 @@ public final class FakeEtcdKv implements EtcdKv {
     private int longestRange;
     private long lease = 1;
     private volatile boolean away;
+    private volatile String unanswered = "";
     private final AtomicReference<CountDownLatch> silence =
             new AtomicReference<>(new CountDownLatch(0));
     private final AtomicReference<CountDownLatch> held =
@@ -50,6 +51,11 @@ public final class FakeEtcdKv implements EtcdKv {
             old.countDown();
             return new CountDownLatch(now ? 1 : 0);
         });
+    }
+
+    /** Conditional puts of this key take effect, but their answers are lost; empty for none. */
+    public void loseAnswers(String key) {
+        unanswered = key;
     }
 
     /** How often ranges were read. */
@@ -134,7 +140,11 @@ public final class FakeEtcdKv implements EtcdKv {
             if ((current == null ? 0 : current.modRevision()) != expected) {
                 return new Outcome(false, current, revision);
             }
-            return new Outcome(true, null, put(key, value, leaseId));
+            long written = put(key, value, leaseId);
+            if (key.equals(unanswered)) {
+                throw new StorageException(StorageException.Kind.UNAVAILABLE, "connection lost");
+            }
+            return new Outcome(true, null, written);
         }
     }
 

@@ -122,7 +122,7 @@ public final class GenericStore implements Store {
         try {
             preparation.beforeCreate(context, object);
             admission.validate(object, null);
-            ObjectNode result = write(context, object);
+            ObjectNode result = write(context, object, reservation);
             stored = !context.dryRun();
             return result;
         } finally {
@@ -130,7 +130,7 @@ public final class GenericStore implements Store {
         }
     }
 
-    private ObjectNode write(RequestContext context, ObjectNode object) {
+    private ObjectNode write(RequestContext context, ObjectNode object, Reservation reservation) {
         String name = Meta.name(object);
         String key = storage.key(Meta.namespace(object), name);
         return guard(
@@ -147,6 +147,9 @@ public final class GenericStore implements Store {
                     try {
                         return storage.create(key, object, ttlSeconds);
                     } catch (StorageException e) {
+                        if (e.isOutcomeUnknown()) {
+                            reservation.abandon();
+                        }
                         if (e.kind() != StorageException.Kind.EXISTS) {
                             throw e;
                         }

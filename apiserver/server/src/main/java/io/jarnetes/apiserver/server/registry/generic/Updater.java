@@ -13,6 +13,7 @@ import io.jarnetes.apiserver.server.registry.Updated;
 import io.jarnetes.apiserver.server.storage.ResourceStorage;
 import io.jarnetes.apiserver.server.storage.UpdateResult;
 import io.jarnetes.apiserver.server.storage.UpdateStep;
+import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import io.jarnetes.apiserver.server.tree.Meta;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,6 +99,11 @@ final class Updater {
                 strategy.released(result.object());
             }
             return new Updated(result.object(), result.created());
+        } catch (StorageException e) {
+            if (e.isOutcomeUnknown()) {
+                reservations.forEach(Reservation::abandon);
+            }
+            throw e;
         } finally {
             boolean committed = stored;
             reservations.forEach(each -> each.settle(committed));

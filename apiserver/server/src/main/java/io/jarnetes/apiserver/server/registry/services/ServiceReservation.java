@@ -31,6 +31,11 @@ final class ServiceReservation implements Reservation {
         release(takenAddresses, takenPorts);
     }
 
+    @Override
+    public void abandon() {
+        List.of(takenAddresses, takenPorts, oldAddresses, oldPorts).forEach(List::clear);
+    }
+
     /** Never changes the request's response: what can't be released is left to the repair. */
     private void release(List<String> freeAddresses, List<Integer> freePorts) {
         // A request that has timed out is interrupted, and etcd's client would give up at once.

@@ -55,6 +55,11 @@ public class StorageException extends RuntimeException {
                 || (getCause() instanceof EtcdException e && e.code() == Code.PERMISSION_DENIED);
     }
 
+    /** Whether a write that has failed in this way may still have been applied, or be so later. */
+    public final boolean isOutcomeUnknown() {
+        return (kind == Kind.TIMEOUT || kind == Kind.UNAVAILABLE) && !isRefusal();
+    }
+
     public final Kind kind() {
         return kind;
     }
