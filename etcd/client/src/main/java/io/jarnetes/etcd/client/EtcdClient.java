@@ -3,6 +3,8 @@ package io.jarnetes.etcd.client;
 import io.jarnetes.base.Futures;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.client.grpc.Endpoints;
+import io.jarnetes.etcd.client.kv.RangeOptions;
+import io.jarnetes.etcd.proto.etcdserverpb.KVGrpc;
 import io.jarnetes.etcd.rpc.wire.Code;
 import io.netty.channel.EventLoopGroup;
 import java.net.URI;
@@ -38,7 +40,7 @@ public final class EtcdClient implements AutoCloseable {
      * one such read a second.
      */
     public void avoidUnhealthyMembers(byte[] key, Log log) {
-        endpoints.probe(key, log);
+        endpoints.probe(KVGrpc.getRangeMethod(), Wire.range(RangeOptions.key(key)), log);
     }
 
     /** Sends later calls to these members of the same cluster. */

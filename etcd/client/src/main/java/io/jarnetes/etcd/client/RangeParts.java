@@ -86,6 +86,11 @@ public final class RangeParts implements AutoCloseable {
         }
 
         @Override
+        public boolean isRepeatable() {
+            return true;
+        }
+
+        @Override
         public boolean wantsMore() {
             return received.size() < AHEAD;
         }

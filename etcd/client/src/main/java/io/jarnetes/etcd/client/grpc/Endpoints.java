@@ -1,10 +1,10 @@
 package io.jarnetes.etcd.client.grpc;
 
-import com.google.protobuf.ByteString;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.RangeResponse;
 import io.jarnetes.etcd.rpc.Deadlines;
 import io.jarnetes.etcd.rpc.wire.Retries;
 import io.netty.channel.EventLoop;
@@ -89,11 +89,11 @@ public final class Endpoints implements AutoCloseable {
         });
     }
 
-    /** From now on, keeps all members connected, and avoids those that can't read this key. */
-    public void probe(byte[] key, Log log) {
-        RangeRequest request = RangeRequest.newBuilder().setKey(ByteString.copyFrom(key)).build();
+    /** From now on, keeps all members connected, and avoids those that can't answer this read. */
+    public void probe(
+            MethodDescriptor<RangeRequest, RangeResponse> method, RangeRequest request, Log log) {
         onLoop(() -> {
-            prober = new Prober(this, request, log);
+            prober = new Prober(this, method, request, log);
             long millis = Health.TICK_MILLIS;
             ticks = loop.scheduleWithFixedDelay(this::tick, millis, millis, TimeUnit.MILLISECONDS);
         });

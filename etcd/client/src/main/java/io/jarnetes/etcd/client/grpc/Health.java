@@ -58,6 +58,7 @@ final class Health {
     private int stuckTicks;
     private long term;
     private int firstStreamOfTerm;
+    private int ticksSinceElection;
 
     Grade grade() {
         if (healthy) {
@@ -99,6 +100,7 @@ final class Health {
     Due tick(boolean anyIsHealthy) {
         ticksSinceProbe = Math.min(ticksSinceProbe + 1, PROBE_TICKS);
         ticksSinceSuccess = Math.min(ticksSinceSuccess + 1, SLOW_TICKS);
+        ticksSinceElection = Math.min(ticksSinceElection + 1, PROBE_TICKS);
         if (!probing || ticksSinceProbe < LATE_TICKS) {
             return Due.NOTHING;
         }
@@ -119,15 +121,22 @@ final class Health {
      *
      * <p>A follower passes writes on to its leader. If that fails, the follower lets them wait for
      * 7 s. Once it answers reads in a new term, it has applied all that survived. The writes get
-     * until the next probe, because some may only have waited for the new leader.
+     * another second, because some may only have waited for the new leader.
      *
      * @param nextStream the stream of the connection's next call
      * @return writes on lower streams are given up; 0 for none
      */
     int firstStreamToKeep(long newTerm, int nextStream) {
-        int firstKept = firstStreamOfTerm;
-        firstStreamOfTerm = term != 0 && newTerm != term ? nextStream : 0;
+        if (term != 0 && newTerm != term) {
+            firstStreamOfTerm = nextStream;
+            ticksSinceElection = 0;
+        }
         term = newTerm;
+        if (ticksSinceElection < PROBE_TICKS) {
+            return 0;
+        }
+        int firstKept = firstStreamOfTerm;
+        firstStreamOfTerm = 0;
         return firstKept;
     }
 }

@@ -1,8 +1,8 @@
 package io.jarnetes.etcd.client.grpc;
 
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.jarnetes.base.log.Log;
-import io.jarnetes.etcd.proto.etcdserverpb.KVGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeResponse;
 import java.io.IOException;
@@ -21,14 +21,22 @@ final class Prober {
     private static final String STUCK = "it doesn't answer reads, but another member does";
 
     private final Endpoints endpoints;
+    private final MethodDescriptor<RangeRequest, RangeResponse> method;
     private final RangeRequest request;
     private final Log log;
 
     /** The members that the log has called unhealthy, so that it names each outage once. */
     private final Set<Address> reported = new HashSet<>();
 
-    Prober(Endpoints endpoints, RangeRequest request, Log log) {
+    private boolean reportedDenial;
+
+    Prober(
+            Endpoints endpoints,
+            MethodDescriptor<RangeRequest, RangeResponse> method,
+            RangeRequest request,
+            Log log) {
         this.endpoints = endpoints;
+        this.method = method;
         this.request = request;
         this.log = log;
     }
@@ -64,10 +72,7 @@ final class Prober {
             connection.health().probeSent();
             connection.start(
                     endpoints.newCall(
-                            KVGrpc.getRangeMethod(),
-                            request,
-                            MemberCall.Options.DEFAULT,
-                            new Probe(connection)),
+                            method, request, MemberCall.Options.DEFAULT, new Probe(connection)),
                     System.nanoTime());
         }
     }
@@ -89,6 +94,13 @@ final class Prober {
         public void onClose(Status status, boolean sent) {
             Health health = connection.health();
             health.probeEnded(status.isOk());
+            if (status.getCode() == Status.Code.PERMISSION_DENIED && !reportedDenial) {
+                reportedDenial = true;
+                log.warn(
+                        "etcd's role doesn't allow reading this key, so unhealthy members can't be avoided",
+                        "key",
+                        request.getKey().toStringUtf8());
+            }
             if (!status.isOk()) {
                 return;
             }

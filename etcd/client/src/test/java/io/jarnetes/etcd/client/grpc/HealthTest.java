@@ -105,10 +105,14 @@ class HealthTest {
     }
 
     @Test
-    void writesFromBeforeAnElectionAreGivenUpAtTheSecondProbeOfTheNewTerm() {
+    void writesFromBeforeAnElectionAreGivenUpASecondAfterIt() {
         assertThat(health.firstStreamToKeep(2, 3)).isZero();
+        silentFor(1_000, false);
         assertThat(health.firstStreamToKeep(2, 7)).isZero();
         assertThat(health.firstStreamToKeep(3, 11)).isZero();
+        silentFor(750, false);
+        assertThat(health.firstStreamToKeep(3, 13)).isZero();
+        silentFor(250, false);
         assertThat(health.firstStreamToKeep(3, 15)).isEqualTo(11);
         assertThat(health.firstStreamToKeep(3, 19)).isZero();
     }

@@ -4,6 +4,7 @@ import static io.jarnetes.etcd.client.EtcdClient.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.client.EtcdClient;
 import io.jarnetes.etcd.client.EtcdClientConfig;
 import io.jarnetes.etcd.client.EtcdException;
@@ -16,6 +17,7 @@ import io.jarnetes.etcd.client.kv.Keys;
 import io.jarnetes.etcd.client.kv.Op;
 import io.jarnetes.etcd.client.kv.OpResult;
 import io.jarnetes.etcd.client.kv.RangeOptions;
+import io.jarnetes.etcd.rpc.wire.Code;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.EpollIoHandler;
 import java.nio.file.Path;
@@ -124,6 +126,44 @@ class EtcdClientPeersTest {
                     }
                     recorder.next("closed 0");
                 });
+    }
+
+    /** One of the three is the leader, and one has the watch. */
+    @Test
+    void noWriteOrWatchWaitsForAPausedMember() throws Exception {
+        with(
+                3,
+                (etcd, client) -> {
+                    client.avoidUnhealthyMembers(B, Log.none());
+                    waitForLeader(client);
+                    Recorder recorder = new Recorder();
+                    client.watch().start(WatchOptions.key(A), recorder);
+                    recorder.next("created");
+                    for (int paused = 0; paused < 3; paused++) {
+                        etcd.signal(paused, "STOP");
+                        long last = putThirtyInARow(client);
+                        long seen;
+                        do {
+                            seen = recorder.nextEvent();
+                        } while (seen < last);
+                        etcd.signal(paused, "CONT");
+                    }
+                });
+    }
+
+    /** Returns the last revision. Writes may be given up on the way, but none may time out. */
+    private static long putThirtyInARow(EtcdClient client) {
+        long revision = 0;
+        for (int inARow = 0; inARow < 30; ) {
+            try {
+                revision = await(client.kv().put(A, A)).header().revision();
+                inARow++;
+            } catch (EtcdException e) {
+                assertThat(e.code()).as("%s", e).isNotEqualTo(Code.DEADLINE_EXCEEDED);
+                inARow = 0;
+            }
+        }
+        return revision;
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.jarnetes.tests.etcd.client;
 
 import io.jarnetes.tests.support.TestPorts;
+import io.jarnetes.tests.support.Tools;
 import io.jarnetes.tests.support.UpstreamPrograms;
 import java.io.IOException;
 import java.net.URI;
@@ -8,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Members of upstream's etcd 3.5.30, on free ports of loopback. */
@@ -58,6 +60,11 @@ final class UpstreamMembers implements AutoCloseable {
         Process process = processes.get(member);
         process.destroyForcibly();
         process.waitFor(10, TimeUnit.SECONDS);
+    }
+
+    /** Sends a signal, such as STOP. */
+    void signal(int member, String name) {
+        Tools.of(Map.of()).ok("kill -" + name + " " + processes.get(member).pid());
     }
 
     List<URI> endpoints() {
