@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps one lease alive as long as the caller keeps calling {@link #next}.
  *
- * <p>No error ends a renewal before the lease's time is over. A silent member is noticed only after
- * a short lease has expired, so an unanswered renewal is sent again, to the next member. Earlier
- * attempts stay open on their own threads, because their member may only be slow.
+ * <p>No error ends a renewal before the lease's time is over. Pings can take longer to find a
+ * silent member than a short lease lasts, so an unanswered renewal is sent again, to the next
+ * member. Earlier attempts stay open on their own threads, because their member may only be slow.
  */
 public final class LeaseKeeper implements AutoCloseable {
     private static final String NAME = "Lease/LeaseKeepAlive";

@@ -11,14 +11,20 @@ import org.jspecify.annotations.Nullable;
  *                   Go's clientv3                 etcdctl                 API server
  * repeat a read     Unavailable, 100 attempts     the same                30 attempts
  * repeat a write    if no member acted on it      the same                the same
+ * grant a lease     repeated like a read          the same                a write
  * reopen a watch    Unavailable, Internal         also Canceled, OK       also ResourceExhausted
  * "no leader"       ends a watch that needs one   the same                the watch moves on
+ * a stuck member    keeps its share of calls      the same                is probed, and avoided
  * renew a lease     after any error, until it     the same, and at the    doesn't renew
  *                   has expired                   next member if silent
- * redial a member   after 1 s, growing to 120 s   after 1 s at most       the same as etcdctl
+ * redial a member   after 1 s, growing to 120 s   when a call begins,     every second
+ *                                                 once a second at most
  * log in again      before each stream, and       only if the token is    has no password
  *                   if the token is refused       refused
  * }
+ *
+ * <p>Like Go's client, etcdctl also repeats a lease's revocation and a move of the leader. Unlike
+ * it, etcdctl repeats the deletion of its own lock's key, which does no harm.
  *
  * <p>We redial sooner, because a member that is back may soon be the only healthy one. We log in
  * less often, because a login needs a quorum and can get stuck at a member that is cut off.

@@ -9,7 +9,6 @@ import io.jarnetes.etcd.ctl.etcdctl.keys.KeyReplies;
 import io.jarnetes.etcd.ctl.etcdctl.session.ChildExit;
 import io.jarnetes.etcd.ctl.etcdctl.session.Session;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
-import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeResponse;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +39,7 @@ public final class LockCommand {
 
     private static void hold(Session session, Turn turn, Signals signals, List<String> command) {
         long revision = turn.await("");
-        if (revision == 0) {
+        if (revision == 0 || turn.isLost()) {
             throw new ExitException("mutex: session is expired");
         }
         if (!command.isEmpty()) {
@@ -72,7 +71,7 @@ public final class LockCommand {
             if (signals.came()) {
                 turn.leave();
             } else {
-                turn.leave(Deadline.NEVER);
+                turn.leavePatiently();
             }
         } catch (ClientException e) {
             if (done.status() == 0) {

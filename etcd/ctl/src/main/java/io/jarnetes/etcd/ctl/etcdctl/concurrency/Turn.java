@@ -34,7 +34,10 @@ import java.time.Duration;
  * this program runs. The oldest key has its turn.
  */
 final class Turn implements AutoCloseable {
+    private static final int LEAVE_SECONDS = 5;
+
     private final Client client;
+    private final int ttl;
     private final String prefix;
     private final String key;
     private final long lease;
@@ -51,6 +54,7 @@ final class Turn implements AutoCloseable {
      */
     Turn(Client client, String name, int ttl) {
         this.client = client;
+        this.ttl = ttl;
         this.prefix = name + "/";
         this.lease =
                 client.call(
@@ -134,9 +138,6 @@ final class Turn implements AutoCloseable {
 
     private long awaitEarlier() {
         RangeResponse before = lastBefore();
-        if (before.getKvsCount() == 0) {
-            return Math.max(created, before.getHeader().getRevision());
-        }
         while (before.getKvsCount() > 0) {
             awaitDelete(before.getKvs(0).getKey(), before.getHeader().getRevision());
             before = lastBefore();
@@ -193,10 +194,15 @@ final class Turn implements AutoCloseable {
 
     /** Leaves the queue, but doesn't keep a user waiting who wants the program to end. */
     void leave() {
-        leave(Deadline.forServer(Duration.ofSeconds(5)));
+        leave(Deadline.forServer(Duration.ofSeconds(LEAVE_SECONDS)));
     }
 
-    void leave(Deadline deadline) {
+    /** Leaves the queue, and tries for as long as the key could otherwise keep others waiting. */
+    void leavePatiently() {
+        leave(Deadline.forServer(Duration.ofSeconds(Math.max(LEAVE_SECONDS, ttl))));
+    }
+
+    private void leave(Deadline deadline) {
         // The key must be deleted even if this thread was interrupted while waiting.
         boolean interrupted = Thread.interrupted();
         try {
