@@ -99,7 +99,11 @@ public final class KubeconfigServer implements AutoCloseable {
      * @throws IOException also if the response is of another kind, or has values of a wrong type
      */
     public JsonNode review(JsonNode review, FieldTypes fields) throws IOException {
-        ObjectNode response = post(review, KubeconfigServer::isTemporary, REVIEW_LIMIT);
+        String text = post(review, KubeconfigServer::isTemporary, REVIEW_LIMIT);
+        if (!((text.isBlank() ? Trees.object() : tree(text)) instanceof ObjectNode response)) {
+            throw new RefusedException(
+                    "the server at " + url + " didn't return a JSON object", false);
+        }
         List<String> errors = new ArrayList<>(fields.check(response).mistyped());
         for (String field : List.of("apiVersion", "kind")) {
             String found = Trees.text(response, field);
@@ -128,8 +132,8 @@ public final class KubeconfigServer implements AutoCloseable {
         post(events, _ -> true, ChronoUnit.YEARS.getDuration());
     }
 
-    /** Returns the response, which is an empty object if there is no body. */
-    private ObjectNode post(JsonNode object, Predicate<IOException> repeats, Duration limit)
+    /** Returns the body of the first response with a status of 2xx. */
+    private String post(JsonNode object, Predicate<IOException> repeats, Duration limit)
             throws IOException {
         byte[] body = object.toString().getBytes(StandardCharsets.UTF_8);
         long endNanos = System.nanoTime() + limit.toNanos();
@@ -155,12 +159,12 @@ public final class KubeconfigServer implements AutoCloseable {
         }
     }
 
-    private ObjectNode once(byte[] body, Duration time) throws IOException {
+    private String once(byte[] body, Duration time) throws IOException {
         WholeResponse answer = server.post(url, Map.of(), body, MAX_BYTES, time);
         int status = answer.status();
         String text = answer.text(StandardCharsets.UTF_8);
-        JsonNode tree = tree(text);
         if (status / 100 != 2) {
+            JsonNode tree = tree(text);
             String why = Trees.text(tree, "message");
             throw new RefusedException(
                     why.isEmpty() ? ServerErrors.text(status, text.strip()) : why,
@@ -169,13 +173,7 @@ public final class KubeconfigServer implements AutoCloseable {
                             || RetryAfter.seconds(answer.header("Retry-After")) > 0
                             || Trees.number(tree, 0, "details", "retryAfterSeconds") > 0);
         }
-        if (tree instanceof ObjectNode object) {
-            return object;
-        }
-        if (text.isBlank()) {
-            return Trees.object();
-        }
-        throw new RefusedException("the server at " + url + " didn't return a JSON object", false);
+        return text;
     }
 
     private static JsonNode tree(String text) {

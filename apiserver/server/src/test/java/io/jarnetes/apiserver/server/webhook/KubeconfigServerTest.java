@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,16 +35,29 @@ class KubeconfigServerTest {
             throws IOException {
         try (LoopbackServer hook =
                         new LoopbackServer(_ -> new Answer(status, "", Map.of(header, value)));
-                KubeconfigServer server =
-                        new KubeconfigServer(
-                                KubeConfig.load(hook.kubeconfig(dir.resolve("hook"))),
-                                Duration.ofSeconds(30),
-                                Duration.ZERO,
-                                new Metrics())) {
+                KubeconfigServer server = clientOf(hook, dir)) {
             assertThatThrownBy(() ->
                             server.review(Trees.object(), new FieldTypes("status.allowed bool")))
                     .isInstanceOf(IOException.class);
             assertThat(hook.asked()).hasSize(requests);
         }
+    }
+
+    @Test
+    void auditEventsAreSentOnceWhateverTheBodyOfTheirAcceptance(@TempDir Path dir)
+            throws IOException {
+        try (LoopbackServer hook = new LoopbackServer(_ -> new Answer(200, "ok", Map.of()));
+                KubeconfigServer server = clientOf(hook, dir)) {
+            server.deliver(Trees.object());
+            assertThat(hook.asked()).hasSize(1);
+        }
+    }
+
+    private static KubeconfigServer clientOf(LoopbackServer hook, Path dir) throws IOException {
+        return new KubeconfigServer(
+                KubeConfig.load(hook.kubeconfig(dir.resolve("hook"))),
+                Duration.ofSeconds(30),
+                Duration.ZERO,
+                new Metrics());
     }
 }
