@@ -3,6 +3,7 @@ package io.jarnetes.node;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.EventRecorder;
@@ -88,8 +89,8 @@ public final class VolumeProvisioner implements AutoCloseable {
         Clock clock = time.clock();
         String agent = "storage-provisioner/" + version + " (jarnetes)";
         this.log = log;
-        this.administrator = ApiClient.connect(kubeconfig, agent);
-        ApiClient connection = ApiClient.connect(kubeconfig.anonymous(), agent);
+        this.administrator = ApiClient.connect(kubeconfig, agent, new Metrics());
+        ApiClient connection = ApiClient.connect(kubeconfig.anonymous(), agent, new Metrics());
         this.accounts = new ServiceAccountClients(administrator, connection, agent, time, log);
         this.client = accounts.of(VolumeSetup.ACCOUNT);
         this.folders = foldersOf.apply(client);

@@ -109,7 +109,8 @@ abstract sealed class PooledConnection {
 
         Http1(Channel channel) {
             super(channel);
-            // One sees bytes between two requests, the other what came along with a response.
+            // The first handler sees bytes between two requests, and the last one sees a further
+            // response that came together with the expected one.
             channel.pipeline().addLast(new Unasked(), new HttpClientCodec());
             channel.pipeline().addLast(LAST, new Unasked());
             // Between two requests, nobody else is there to handle a reset by the server.
