@@ -12,31 +12,38 @@ import java.util.random.RandomGenerator;
  */
 final class Draw {
 
+    private static final double ALWAYS_DRAWN = 0.2;
+
     private Draw() {}
 
     /**
      * How many cases each feature gets, by its name. Changed features get their minimum, whatever
-     * that takes. Then cases are drawn until the usual time is used up, two in three from the
-     * changed features.
+     * that takes. Then cases are drawn until one exceeds the usual time, two in three from the
+     * changed features. A part of that time is always left for drawing, or large changes would keep
+     * the other cases from ever running.
      */
     static Map<String, Integer> sizes(List<Feature> features, Changes changes, String seed) {
         Map<String, Integer> sizes = new HashMap<>();
-        double seconds = features.stream().mapToDouble(each -> each.usual() * each.seconds()).sum();
+        double usual = features.stream().mapToDouble(each -> each.usual() * each.seconds()).sum();
+        double seconds = usual;
         List<Feature> changed = features.stream().filter(each -> each.isChanged(changes)).toList();
         for (Feature each : changed) {
             sizes.put(each.name(), each.minimum());
             seconds -= each.minimum() * each.seconds();
         }
+        seconds = Math.max(seconds, ALWAYS_DRAWN * usual);
         RandomGenerator random = Sample.random(seed, "features");
-        while (seconds > 0) {
+        while (true) {
             Feature drawn =
                     !changed.isEmpty() && random.nextInt(3) > 0
                             ? changed.get(random.nextInt(changed.size()))
                             : byUsualCases(features, random);
-            sizes.merge(drawn.name(), 1, Integer::sum);
             seconds -= drawn.seconds();
+            if (seconds < 0) {
+                return sizes;
+            }
+            sizes.merge(drawn.name(), 1, Integer::sum);
         }
-        return sizes;
     }
 
     private static Feature byUsualCases(List<Feature> features, RandomGenerator random) {

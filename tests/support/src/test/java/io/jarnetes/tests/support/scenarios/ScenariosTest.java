@@ -31,9 +31,9 @@ class ScenariosTest {
 
     /**
      * With 2,700 seconds of scenarios, .ci/run took 52 minutes on two cores. Modules run side by
-     * side, so a further second adds about 0.6, and this limit keeps it within 65 minutes.
+     * side, so a further second adds about 0.6, and the fault test adds three minutes. This limit keeps it within 65.
      */
-    private static final int MOST_SECONDS = 3700;
+    private static final int MOST_SECONDS = 3600;
 
     /** Only the tests that always run cover this code. */
     private static final List<String> WITHOUT_FEATURE =
@@ -144,6 +144,16 @@ class ScenariosTest {
                             .sum();
             assertThat(seconds).as("seconds for %s", sizes).isLessThanOrEqualTo(MOST_SECONDS);
         }
+    }
+
+    @Test
+    void testsWithoutAStarAreStillDrawnWhenAllCodeChanges() {
+        Set<String> drawn = new HashSet<>();
+        for (int i = 0; i < 100; i++) {
+            seed = String.valueOf(i);
+            drawn.addAll(longTestsAfter(allCode()));
+        }
+        assertThat(drawn).contains("MvccExchangeTest", "FullClusterTest");
     }
 
     @Test
