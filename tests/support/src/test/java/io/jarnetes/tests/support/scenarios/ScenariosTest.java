@@ -31,7 +31,8 @@ class ScenariosTest {
 
     /**
      * With 2,700 seconds of scenarios, .ci/run took 52 minutes on two cores. Modules run side by
-     * side, so a further second adds about 0.6, and the fault test adds three minutes. This limit keeps it within 65.
+     * side, so a further second adds about 0.6, and the fault test adds three minutes. This limit
+     * keeps it within 65.
      */
     private static final int MOST_SECONDS = 3600;
 
