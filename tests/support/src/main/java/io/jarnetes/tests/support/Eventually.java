@@ -1,6 +1,8 @@
 package io.jarnetes.tests.support;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 
@@ -20,7 +22,14 @@ public final class Eventually {
         until(what, BOUND, PAUSE, condition);
     }
 
-    /** The same with another bound, and another pause between two looks. */
+    /** Returns the result of the first call that doesn't throw. */
+    public static <T> T value(String what, Callable<T> call) {
+        List<T> result = new ArrayList<>();
+        until(what, () -> result.add(call.call()));
+        return result.getFirst();
+    }
+
+    /** Like {@link #until(String, Callable)}, with another bound, and another pause between two looks. */
     public static void until(
             String what, Duration bound, Duration pause, Callable<Boolean> condition) {
         long deadline = System.nanoTime() + bound.toNanos();

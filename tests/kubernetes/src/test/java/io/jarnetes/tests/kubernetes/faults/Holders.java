@@ -33,7 +33,7 @@ final class Holders {
     private final List<Pair> pairs = new ArrayList<>();
     private int started;
 
-    Holders(Installation cluster, Programs ours) throws IOException {
+    Holders(Installation cluster, Programs ours) {
         this.cluster = cluster;
         this.ours = ours;
         String etcdctl = UpstreamPrograms.etcd("3.5.30", "etcdctl").toString();
@@ -42,25 +42,23 @@ final class Holders {
         pairs.add(start("keep-alive"));
     }
 
-    private Pair start(String command) throws IOException {
+    private Pair start(String command) {
         return new Pair(
                 command,
                 start(command, "our", ours, OUR_TTL_SECONDS),
                 start(command, "upstream", upstream, UPSTREAM_TTL_SECONDS));
     }
 
-    private Holder start(String command, String whose, Programs programs, int ttl)
-            throws IOException {
+    private Holder start(String command, String whose, Programs programs, int ttl) {
         String name = whose + "-" + command + "-" + ++started;
         String arguments =
                 command.equals("lock")
                         ? "lock --ttl " + ttl + " " + name
-                        : "lease keep-alive " + leaseIn(cluster.etcdctl("lease grant " + ttl));
+                        : "lease keep-alive " + leaseIn(Eventually.value("a lease", () -> cluster.etcdctl("lease grant " + ttl)));
         String flags = cluster.etcdctlFlags() + " --user " + Installation.LOGIN + " ";
         Program program =
                 cluster.start(name, programs.command("etcdctl", flags + arguments), _ -> {});
-        Eventually.until("the first line of " + name, () -> !leaseIn(program.output()).isEmpty());
-        return new Holder(program, leaseIn(program.output()));
+        return new Holder(program, Eventually.value("the first line of " + name, () -> leaseIn(program.output())));
     }
 
     private static String leaseIn(String output) {
@@ -91,10 +89,7 @@ final class Holders {
     }
 
     private boolean holds(Holder holder) {
-        List<String> answers = new ArrayList<>();
-        Eventually.until(
-                "the TTL of " + holder.program,
-                () -> answers.add(cluster.etcdctl("lease timetolive " + holder.lease)));
-        return holder.program.runs() && answers.getFirst().contains("remaining");
+        String answer = Eventually.value("the TTL of " + holder.program, () -> cluster.etcdctl("lease timetolive " + holder.lease));
+        return holder.program.runs() && answer.contains("remaining");
     }
 }

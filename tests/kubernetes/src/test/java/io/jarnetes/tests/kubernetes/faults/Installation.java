@@ -171,21 +171,18 @@ final class Installation {
 
     /** The machine whose member leads. */
     Machine leader() {
-        List<Machine> found = new ArrayList<>();
-        Eventually.until(
-                "a leader",
-                () -> {
-                    String all = "{\"all\":" + etcdctl("endpoint status -w json") + "}";
-                    JsonNode statuses = Json.parse(all).path("all");
-                    for (int i = 0; i < machines.size(); i++) {
-                        JsonNode status = statuses.path(i).path("Status");
-                        if (status.path("leader").equals(status.at("/header/member_id"))) {
-                            return found.add(machines.get(i));
-                        }
-                    }
-                    return false;
-                });
-        return found.getFirst();
+        return Eventually.value("a leader", this::askForLeader);
+    }
+
+    private Machine askForLeader() {
+        JsonNode all = Json.parse("{\"all\":" + etcdctl("endpoint status -w json") + "}");
+        for (int i = 0; i < machines.size(); i++) {
+            JsonNode status = all.path("all").path(i).path("Status");
+            if (status.path("leader").equals(status.at("/header/member_id"))) {
+                return machines.get(i);
+            }
+        }
+        throw new AssertionError("no member leads: " + all);
     }
 
     List<Machine> machines() {

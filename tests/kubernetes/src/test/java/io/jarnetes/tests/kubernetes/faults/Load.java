@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.atomic.AtomicLong;
+
 
 /** One history: two clients and a watcher for each API server, and a watcher that moves around. */
 final class Load {
@@ -39,11 +39,7 @@ final class Load {
         Random random = new Random(seed);
         keys = new Keys("h" + Long.toHexString(seed));
         List<ApiClient> all = cluster.servers().stream().map(Server::client).toList();
-        AtomicLong revision = new AtomicLong();
-        Eventually.until(
-                "the first list",
-                () -> revision.addAndGet(Change.revisionOf(all.getFirst().get(keys.all()))) > 0);
-        firstRevision = revision.get();
+        String path = keys.all(); firstRevision = Change.revisionOf(Eventually.value("the first list", () -> all.getFirst().get(path)));
         watchers.add(new Watcher("of all servers", all, keys, firstRevision));
         for (Server server : cluster.servers()) {
             String of = "of " + server.machine();

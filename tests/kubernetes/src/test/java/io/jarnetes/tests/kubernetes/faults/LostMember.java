@@ -61,10 +61,6 @@ final class LostMember {
 
     private static JsonNode lease(Installation cluster, String name) {
         String path = Resource.LEASES.path("kube-system", name);
-        List<JsonNode> read = new ArrayList<>();
-        Eventually.until(
-                "the Lease " + name,
-                () -> read.add(cluster.servers().getFirst().client().get(path).path("spec")));
-        return read.getFirst();
+        return Eventually.value("the Lease " + name, () -> cluster.servers().getFirst().client().get(path).path("spec"));
     }
 }

@@ -9,7 +9,7 @@ import io.jarnetes.tests.support.Eventually;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
+
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
@@ -35,12 +35,12 @@ final class StoredChanges {
                 sed '/%s/q' && kill $!\
                 """
                         .formatted(cluster.etcdctlFlags(), keys.etcdPrefix(), after + 1, end);
-        AtomicReference<String> output = new AtomicReference<>("");
-        Eventually.until(
-                "the history in etcd",
-                () -> output.updateAndGet(_ -> cluster.shell(line)).contains(end));
+        String output = Eventually.value("the history in etcd", () -> {
+String printed = cluster.shell(line);
+assertThat(printed.contains(end)).as("it reaches revision %d", last).isTrue();
+return printed; });
         List<Change> changes = new ArrayList<>();
-        for (String response : String.valueOf(output.get()).lines().toList()) {
+        for (String response : output.lines().toList()) {
             Trees.items(Json.parse(response), "Events").forEach(each -> changes.add(change(each)));
         }
         return changes.stream().filter(each -> each.revision() <= last).toList();
