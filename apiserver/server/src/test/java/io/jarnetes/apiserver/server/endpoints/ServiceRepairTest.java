@@ -78,6 +78,13 @@ class ServiceRepairTest {
     }
 
     @Test
+    void aFailedAllocationIsAnOrdinaryError() {
+        etcd.loseAnswers("/registry/ranges/servicenodeports");
+        assertThat(create("a", "10.0.0.9", 30_009)).isEqualTo(500);
+        assertThat(api.call("GET", ADDRESSES + "10.0.0.9", "").status()).isEqualTo(404);
+    }
+
+    @Test
     void whatAServiceHasIsAllocatedAgain() {
         create("a", "10.0.0.9", 30_009);
         etcd.delete("/registry/ipaddresses/10.0.0.9");

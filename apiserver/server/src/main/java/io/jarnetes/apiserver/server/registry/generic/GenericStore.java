@@ -117,7 +117,8 @@ public final class GenericStore implements Store {
 
     private ObjectNode tryCreate(
             RequestContext context, ObjectNode object, AdmissionHook admission) {
-        Reservation reservation = strategy.reserve(context, object, null);
+        Reservation reservation =
+                guard(Meta.name(object), () -> strategy.reserve(context, object, null));
         boolean stored = false;
         try {
             preparation.beforeCreate(context, object);
