@@ -47,23 +47,33 @@ final class Trial {
         Holders holders = programs.safetyOnly() ? null : new Holders(cluster, programs);
         for (int left = faults; left > 0; left -= ROUND) {
             int count = Math.min(left, ROUND);
-            int losses = holders == null ? 0 : Math.min(count, LostMember.FAULTS.size());
-            if (count > losses) {
-                mixFaults(count - losses, workloads);
-                if (holders != null) {
-                    holders.check(tally);
-                }
-                Settled.await(cluster);
-            }
-            if (losses > 0) {
+            if (holders == null) {
+                mixFaults(count, workloads);
+            } else {
+                int losses = Math.min(count, LostMember.FAULTS.size());
+                int restarts = Math.min(count - losses, cluster.machines().size());
+                restartMembers(restarts);
+                mixFaults(count - losses - restarts, workloads);
+                holders.check(tally);
                 loseMembers(losses);
+                holders.check(tally);
             }
             Timeline.note("passed: " + tally);
         }
     }
 
+    /** So every holder loses its connection and its token, whichever member it has chosen. */
+    private void restartMembers(int count) {
+        for (Machine machine : cluster.machines().subList(0, count)) {
+            Fault.KILL.begin(new Fault.Target(machine, machine, cluster.member(machine))).run();
+            tally.add("faults: " + Fault.KILL, 1);
+            cluster.awaitHealth();
+        }
+    }
+
     private void mixFaults(int count, Workloads workloads) throws IOException {
         Load load = new Load(cluster, random.nextLong());
+        load.awaitProgress();
         List<Loop> users = workloads.change(tally);
         for (int left = count; left > 0; ) {
             Burst burst = new Burst(cluster, left, random);
@@ -74,6 +84,7 @@ final class Trial {
         users.forEach(Loop::stop);
         cluster.awaitHealth();
         load.verify(tally);
+        Settled.await(cluster);
     }
 
     private void loseMembers(int count) throws IOException {
