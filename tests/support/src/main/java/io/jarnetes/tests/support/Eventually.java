@@ -29,7 +29,10 @@ public final class Eventually {
         return result.getFirst();
     }
 
-    /** Like {@link #until(String, Callable)}, with another bound, and another pause between two looks. */
+    /**
+     * Like {@link #until(String, Callable)}, with another bound, and another pause between two
+     * looks.
+     */
     public static void until(
             String what, Duration bound, Duration pause, Callable<Boolean> condition) {
         long deadline = System.nanoTime() + bound.toNanos();

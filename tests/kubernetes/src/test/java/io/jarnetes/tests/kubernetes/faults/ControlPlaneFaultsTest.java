@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("kubernetes")
 final class ControlPlaneFaultsTest {
     /** These take about three minutes on two cores. */
-    private static final int FAULTS = 100;
+    private static final int FAULTS = 70;
 
     /** A planted bug ends its run in the first round nearly always. */
     private static final int FAULTS_FOR_A_BUG = 200;

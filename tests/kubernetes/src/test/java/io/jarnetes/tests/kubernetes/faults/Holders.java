@@ -54,11 +54,17 @@ final class Holders {
         String arguments =
                 command.equals("lock")
                         ? "lock --ttl " + ttl + " " + name
-                        : "lease keep-alive " + leaseIn(Eventually.value("a lease", () -> cluster.etcdctl("lease grant " + ttl)));
+                        : "lease keep-alive "
+                                + leaseIn(
+                                        Eventually.value(
+                                                "a lease",
+                                                () -> cluster.etcdctl("lease grant " + ttl)));
         String flags = cluster.etcdctlFlags() + " --user " + Installation.LOGIN + " ";
         Program program =
                 cluster.start(name, programs.command("etcdctl", flags + arguments), _ -> {});
-        return new Holder(program, Eventually.value("the first line of " + name, () -> leaseIn(program.output())));
+        return new Holder(
+                program,
+                Eventually.value("the first line of " + name, () -> leaseIn(program.output())));
     }
 
     private static String leaseIn(String output) {
@@ -89,7 +95,10 @@ final class Holders {
     }
 
     private boolean holds(Holder holder) {
-        String answer = Eventually.value("the TTL of " + holder.program, () -> cluster.etcdctl("lease timetolive " + holder.lease));
+        String answer =
+                Eventually.value(
+                        "the TTL of " + holder.program,
+                        () -> cluster.etcdctl("lease timetolive " + holder.lease));
         return holder.program.runs() && answer.contains("remaining");
     }
 }

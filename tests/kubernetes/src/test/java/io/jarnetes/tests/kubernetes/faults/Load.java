@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-
 /** One history: two clients and a watcher for each API server, and a watcher that moves around. */
 final class Load {
     private static final Duration PAUSE = Duration.ofMillis(30);
@@ -39,7 +38,10 @@ final class Load {
         Random random = new Random(seed);
         keys = new Keys("h" + Long.toHexString(seed));
         List<ApiClient> all = cluster.servers().stream().map(Server::client).toList();
-        String path = keys.all(); firstRevision = Change.revisionOf(Eventually.value("the first list", () -> all.getFirst().get(path)));
+        String path = keys.all();
+        firstRevision =
+                Change.revisionOf(
+                        Eventually.value("the first list", () -> all.getFirst().get(path)));
         watchers.add(new Watcher("of all servers", all, keys, firstRevision));
         for (Server server : cluster.servers()) {
             String of = "of " + server.machine();

@@ -61,6 +61,8 @@ final class LostMember {
 
     private static JsonNode lease(Installation cluster, String name) {
         String path = Resource.LEASES.path("kube-system", name);
-        return Eventually.value("the Lease " + name, () -> cluster.servers().getFirst().client().get(path).path("spec"));
+        return Eventually.value(
+                "the Lease " + name,
+                () -> cluster.servers().getFirst().client().get(path).path("spec"));
     }
 }

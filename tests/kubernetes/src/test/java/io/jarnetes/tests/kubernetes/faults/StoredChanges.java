@@ -9,7 +9,6 @@ import io.jarnetes.tests.support.Eventually;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
@@ -35,10 +34,16 @@ final class StoredChanges {
                 sed '/%s/q' && kill $!\
                 """
                         .formatted(cluster.etcdctlFlags(), keys.etcdPrefix(), after + 1, end);
-        String output = Eventually.value("the history in etcd", () -> {
-String printed = cluster.shell(line);
-assertThat(printed.contains(end)).as("it reaches revision %d", last).isTrue();
-return printed; });
+        String output =
+                Eventually.value(
+                        "the history in etcd",
+                        () -> {
+                            String printed = cluster.shell(line);
+                            assertThat(printed.contains(end))
+                                    .as("it reaches revision %d", last)
+                                    .isTrue();
+                            return printed;
+                        });
         List<Change> changes = new ArrayList<>();
         for (String response : output.lines().toList()) {
             Trees.items(Json.parse(response), "Events").forEach(each -> changes.add(change(each)));
