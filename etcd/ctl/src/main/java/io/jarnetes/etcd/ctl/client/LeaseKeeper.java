@@ -27,6 +27,9 @@ public final class LeaseKeeper implements AutoCloseable {
     private static final String NAME = "Lease/LeaseKeepAlive";
     private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(500);
 
+    /** Checking a password is expensive, so more logins would slow a starting member further. */
+    private static final Duration BETWEEN_LOGINS = Duration.ofSeconds(2);
+
     /** Limits the number of open attempts. */
     private static final Duration LONGEST_ATTEMPT = Duration.ofSeconds(20);
 
@@ -35,6 +38,9 @@ public final class LeaseKeeper implements AutoCloseable {
 
     /** The stream that answered last, unless an attempt is using it. */
     private final AtomicReference<@Nullable BlockingCall> idle = new AtomicReference<>();
+
+    /** Until when an unanswered login keeps other attempts from logging in. */
+    private final AtomicReference<@Nullable Deadline> openLogin = new AtomicReference<>();
 
     private volatile boolean closed;
     private long dueNanos;
@@ -134,10 +140,24 @@ public final class LeaseKeeper implements AutoCloseable {
         try {
             return exchange(needsLeader, deadline);
         } catch (RpcException e) {
-            if (Retries.needsLogin(e.description()) && client.login(true, deadline)) {
+            if (Retries.needsLogin(e.description()) && login(deadline)) {
                 return exchange(needsLeader, deadline);
             }
             throw e;
+        }
+    }
+
+    /** Returns false without a password, and while another attempt's login is still young. */
+    private boolean login(Deadline deadline) {
+        Deadline other = openLogin.get();
+        Deadline own = Deadline.in(BETWEEN_LOGINS);
+        if ((other != null && !other.passed()) || !openLogin.compareAndSet(other, own)) {
+            return false;
+        }
+        try {
+            return client.login(true, deadline);
+        } finally {
+            openLogin.compareAndSet(own, null);
         }
     }
 
