@@ -20,12 +20,16 @@ import io.jarnetes.etcd.proto.mvccpb.Event;
 import io.jarnetes.etcd.storage.mvcc.kv.MvccException;
 import java.io.OutputStream;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * Reads a cluster for a command that soon ends. It connects like etcdctl, and its reads are
- * linearizable, so they show what the previous command wrote.
+ * Reads a cluster for a command that soon ends. It uses the first member that answers, and its
+ * reads are linearizable, so they show what the previous command wrote.
  */
 public final class KeyReader extends RemoteReader {
     private static final long PROGRESS_REQUEST_NANOS = 20_000_000;
@@ -39,11 +43,62 @@ public final class KeyReader extends RemoteReader {
     private final Client client;
     private final Duration timeout;
 
-    /** The configuration's dial time-out is also the time-out for each response. */
+    /**
+     * The configuration's dial time-out is also the time-out for each response.
+     *
+     * @throws ReadException if there are several members, and none can answer
+     */
     public KeyReader(ClientConfig config) {
         timeout = config.dialTimeout();
+        client = config.endpoints().size() == 1 ? connect(config) : firstToAnswer(config);
+    }
+
+    private static Client connect(ClientConfig config) {
         // Don't log retries; the last failure is thrown.
-        client = new Client(config, new ClientLog(OutputStream.nullOutputStream(), false, ""));
+        return new Client(config, new ClientLog(OutputStream.nullOutputStream(), false, ""));
+    }
+
+    /** Members that took turns would include one that is cut off, where reads time out. */
+    private static Client firstToAnswer(ClientConfig config) {
+        CompletableFuture<Client> first = new CompletableFuture<>();
+        AtomicInteger left = new AtomicInteger(config.endpoints().size());
+        for (String endpoint : config.endpoints()) {
+            Runnable ask =
+                    () -> {
+                        try {
+                            offer(config.withEndpoints(List.of(endpoint)), first);
+                        } catch (RuntimeException | Error e) {
+                            if (left.decrementAndGet() == 0) {
+                                first.completeExceptionally(e);
+                            }
+                        }
+                    };
+            Thread.ofPlatform().daemon().start(ask);
+        }
+        try {
+            return first.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
+
+    private static void offer(ClientConfig member, CompletableFuture<Client> first) {
+        Client client = connect(member);
+        boolean chosen = false;
+        try {
+            RangeRequest read = PolledMember.range("health", 0).setSerializable(false).build();
+            try {
+                client.call(Methods.range(), read, Deadline.forServer(member.dialTimeout()));
+            } catch (ClientException e) {
+                // A denied permission also proves that a quorum works.
+                new ReadException(e.text()).rethrowUnlessDenied();
+            }
+            chosen = first.complete(client);
+        } finally {
+            if (!chosen) {
+                client.close();
+            }
+        }
     }
 
     @Override
@@ -152,7 +207,7 @@ public final class KeyReader extends RemoteReader {
             try {
                 watch.requestProgress();
             } catch (RpcException e) {
-                // The watch continues on another member.
+                // The watch opens another stream.
             }
             if (System.nanoTime() > end) {
                 watch.close();

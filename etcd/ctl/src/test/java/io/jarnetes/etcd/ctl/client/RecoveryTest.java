@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.Status;
 import io.jarnetes.etcd.ctl.client.FakeMember.Request;
 import io.jarnetes.etcd.ctl.exchange.Ctl;
+import io.jarnetes.etcd.ctl.reader.KeyReader;
 import io.jarnetes.etcd.proto.ErrorTexts;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthenticateResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.LeaseGrantResponse;
@@ -18,10 +19,12 @@ import io.jarnetes.etcd.proto.etcdserverpb.WatchResponse;
 import io.jarnetes.tests.support.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -74,6 +77,29 @@ class RecoveryTest {
         Request login = next("Authenticate");
         assertThat(login.token()).isEmpty();
         login.answer(AuthenticateResponse.newBuilder().setToken(token));
+    }
+
+    @Test
+    void aReaderStaysWithTheMemberThatAnswers() throws Exception {
+        add(0);
+        List<String> endpoints = members.stream().map(each -> "127.0.0.1:" + each.port).toList();
+        Duration time = Duration.ofMinutes(2);
+        ClientConfig config = new ClientConfig(endpoints, time, time, time, 0, 0, null, null);
+        FutureTask<Boolean> reads =
+                new FutureTask<>(() -> {
+                    try (KeyReader reader = new KeyReader(config)) {
+                        return reader.get("a", 0) == null && reader.get("b", 0) == null;
+                    }
+                });
+        Thread.ofVirtual().start(reads);
+
+        Request stuck = next("Range");
+        for (int i = 0; i < 3; i++) {
+            Request read = next("Range");
+            assertThat(read.member()).isNotEqualTo(stuck.member());
+            read.answer(RangeResponse.newBuilder());
+        }
+        assertThat(reads.get(2, TimeUnit.MINUTES)).isTrue();
     }
 
     private static WatchResponse.Builder created() {
