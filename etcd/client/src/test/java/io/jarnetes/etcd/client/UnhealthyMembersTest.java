@@ -81,7 +81,7 @@ class UnhealthyMembersTest {
         client.useEndpoints(List.of(one.url(), other.url()));
 
         assertThat(get.get(2, TimeUnit.MINUTES).header().revision()).isEqualTo(other.id);
-        assertUnavailable(put, "it doesn't answer reads, but another member does");
+        assertUnavailable(put, "it has stopped answering; a write may still be applied");
         Eventually.until("the moved watch", () -> other.watches.contains(5L));
         assertThat(one.puts).hasValue(1);
         assertThat(other.puts).hasValue(0);
@@ -119,7 +119,7 @@ class UnhealthyMembersTest {
         one.term = 3;
         other.term = 3;
 
-        assertUnavailable(put, "its leader changed before it answered");
+        assertUnavailable(put, "its leader has changed; the write may still be applied");
         assertThat(one.puts.get() + other.puts.get()).isOne();
     }
 

@@ -18,7 +18,7 @@ import java.util.Set;
  * leader but isn't heard.
  */
 final class Prober {
-    private static final String STUCK = "it doesn't answer reads, but another member does";
+    private static final String STUCK = "it has stopped answering; a write may still be applied";
 
     private final Endpoints endpoints;
     private final MethodDescriptor<RangeRequest, RangeResponse> method;
@@ -59,7 +59,7 @@ final class Prober {
     private void close(MemberConnection connection) {
         if (reported.add(connection.member())) {
             log.warn(
-                    "a member of etcd doesn't answer reads, so requests go to the others",
+                    "a member of etcd has stopped answering, so requests go to the others",
                     "member",
                     connection.member().authority());
         }
@@ -108,7 +108,7 @@ final class Prober {
             if (firstKept > 0) {
                 connection.giveUp(
                         call -> !call.isRepeatable() && call.stream() < firstKept,
-                        "its leader changed before it answered");
+                        "its leader has changed; the write may still be applied");
             }
             if (health.grade() == Health.Grade.HEALTHY && reported.remove(connection.member())) {
                 log.info(
