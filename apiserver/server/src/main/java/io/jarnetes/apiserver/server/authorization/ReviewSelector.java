@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.authorization;
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.selectors.FieldSelector;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
 import io.jarnetes.kubemodel.Requirement;
 import io.jarnetes.kubemodel.Trees;
@@ -34,26 +35,21 @@ record ReviewSelector(String text, String note) {
         String raw = Trees.text(selector, "rawSelector");
         List<JsonNode> requirements = Trees.items(selector, "requirements");
         FieldErrors errors = new FieldErrors();
+        Field field = new Field(Trees.at(selector), path, errors);
         if (!raw.isEmpty() && !requirements.isEmpty()) {
-            errors.invalid(
-                    path + ".rawSelector",
-                    raw,
-                    "may not specified at the same time as requirements");
+            field.at("rawSelector").invalid("may not specified at the same time as requirements");
         }
         if (selector != null && raw.isEmpty() && requirements.isEmpty()) {
-            errors.required(
-                    path + ".requirements",
-                    "when " + path + " is specified, requirements or rawSelector is required");
+            String why = "when " + path + " is specified, requirements or rawSelector is required";
+            field.at("requirements").required(why);
         }
-        for (int i = 0; i < requirements.size(); i++) {
-            JsonNode each = requirements.get(i);
-            String at = path + ".requirements[" + i + "]";
-            if (kind.equals(FIELDS) && Trees.text(each, "key").isEmpty()) {
-                errors.required(at + ".key", "must be specified");
+        for (Field each : field.at("requirements").items()) {
+            if (kind.equals(FIELDS) && each.at("key").empty()) {
+                each.at("key").required("must be specified");
             }
-            SelectorRules.valueCount(each, at, errors);
+            SelectorRules.valueCount(each);
             if (kind.equals(LABELS)) {
-                SelectorRules.keyAndValues(each, at, errors);
+                SelectorRules.keyAndValues(each);
             }
         }
         return errors.all();

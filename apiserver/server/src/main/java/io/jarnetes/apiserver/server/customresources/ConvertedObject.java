@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.customresources;
 import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.server.errors.Aggregate;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
 import io.jarnetes.apiserver.server.tree.GoText;
 import io.jarnetes.apiserver.server.tree.Meta;
@@ -71,9 +72,9 @@ record ConvertedObject(ObjectNode original, ObjectNode converted) {
         }
         FieldErrors errors = new FieldErrors();
         if (field.equals("labels")) {
-            MetaValidation.labels(Trees.map(map), "metadata.labels", errors);
+            MetaValidation.labels(new Field(map, "metadata.labels", errors));
         } else {
-            MetaValidation.annotations(Trees.map(map), "metadata.annotation", errors);
+            MetaValidation.annotations(new Field(map, "metadata.annotation", errors));
         }
         return errors.isEmpty() ? "" : Aggregate.text(errors.all());
     }

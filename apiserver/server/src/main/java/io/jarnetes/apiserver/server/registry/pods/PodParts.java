@@ -9,6 +9,22 @@ public final class PodParts {
 
     private PodParts() {}
 
+    public static void tolerations(Field tolerations) {
+        tolerations(tolerations.value(), tolerations.path(), tolerations.errors());
+    }
+
+    public static void resources(Field resources) {
+        resources(resources.value(), resources.path(), resources.errors());
+    }
+
+    public static void containerResource(String name, Field amount) {
+        containerResource(name, amount.path(), amount.errors());
+    }
+
+    public static void resource(String name, Field amount) {
+        resource(name, amount.path(), amount.errors());
+    }
+
     public static void tolerations(JsonNode tolerations, String path, FieldErrors errors) {
         SchedulingRules.tolerations(tolerations, path, errors);
     }

@@ -30,6 +30,22 @@ public final class PodRules {
         this.allowPrivileged = allowPrivileged;
     }
 
+    public void validateCreate(Field pod) {
+        validateCreate(pod.value(), pod.errors());
+    }
+
+    public void validatePod(Field pod) {
+        validatePod(pod.value(), pod.errors());
+    }
+
+    public void validateTemplate(Field template) {
+        validateTemplate(template.value(), template.path(), template.errors());
+    }
+
+    public void validateUpdate(Field pod, JsonNode old) {
+        validateUpdate((ObjectNode) pod.value(), (ObjectNode) old, pod.errors());
+    }
+
     /** Checks a new pod. */
     public void validateCreate(JsonNode pod, FieldErrors errors) {
         validatePod(pod, errors);

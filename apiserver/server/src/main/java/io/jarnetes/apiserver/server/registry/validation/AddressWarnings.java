@@ -5,6 +5,7 @@ import io.jarnetes.text.GoQuote;
 import java.math.BigInteger;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Warnings about addresses and networks that are valid, but not in the usual form. */
 public final class AddressWarnings {
@@ -12,42 +13,22 @@ public final class AddressWarnings {
     private AddressWarnings() {}
 
     /** Warns of an address that validation has accepted. */
-    public static List<String> ip(String at, String value) {
-        byte[] address = IpAddress.sloppy(value);
-        if (address == null) {
-            return List.of();
-        }
-        return spelled(
-                at,
-                "IP address",
-                "address",
-                value,
-                IpAddress.text(address),
-                isUnusual(value, address));
-    }
-
-    /** Adds the warnings for each address of a list. */
-    public static void ips(JsonNode list, String at, List<String> warnings) {
-        for (int i = 0; i < list.size(); i++) {
-            warnings.addAll(ip(at + "[" + i + "]", list.path(i).asString("")));
-        }
-    }
-
-    /** Adds the warnings for the address in one field of each object of a list. */
-    public static void ips(JsonNode list, String field, String at, List<String> warnings) {
-        for (int i = 0; i < list.size(); i++) {
-            String address = list.path(i).path(field).asString("");
-            warnings.addAll(ip(at + "[" + i + "]." + field, address));
+    public static void ip(Field ip) {
+        byte[] address = IpAddress.sloppy(ip.text());
+        if (address != null) {
+            boolean unusual = isUnusual(ip.text(), address);
+            spelled(ip, "IP address", "address", IpAddress.text(address), unusual);
         }
     }
 
     /** Warns of a network's spelling. Validation lets some texts pass that aren't networks. */
-    public static List<String> cidr(String at, String value) {
+    public static void cidr(Field cidr) {
+        String value = cidr.text();
         int slash = value.indexOf('/');
         byte[] address =
                 AddressRules.isCidr(value) ? IpAddress.sloppy(value.substring(0, slash)) : null;
         if (address == null) {
-            return List.of();
+            return;
         }
         int length = Integer.parseInt(value.substring(slash + 1));
         int bits = address.length * 8;
@@ -55,24 +36,14 @@ public final class AddressWarnings {
         String text = IpAddress.text(address);
         if (number.signum() != 0 && number.getLowestSetBit() < bits - length) {
             BigInteger base = number.shiftRight(bits - length).shiftLeft(bits - length);
-            return List.of(
-                    at
-                            + ": CIDR value "
-                            + GoQuote.of(value)
-                            + " is ambiguous in this context (should be "
-                            + GoQuote.of(IpAddress.text(IpAddress.bytes(base, bits)) + "/" + length)
-                            + " or "
-                            + GoQuote.of(text + "/" + bits)
-                            + "?)");
-        }
-        boolean unusual = isUnusual(value.substring(0, slash), address);
-        return spelled(at, "CIDR value", "CIDR value", value, text + "/" + length, unusual);
-    }
-
-    /** Adds the warnings for each network of a list. */
-    public static void cidrs(JsonNode list, String at, List<String> warnings) {
-        for (int i = 0; i < list.size(); i++) {
-            warnings.addAll(cidr(at + "[" + i + "]", list.path(i).asString("")));
+            String network = IpAddress.text(IpAddress.bytes(base, bits)) + "/" + length;
+            String host = text + "/" + bits;
+            cidr.warn(
+                    "CIDR value %s is ambiguous in this context (should be %s or %s?)"
+                            .formatted(GoQuote.of(value), GoQuote.of(network), GoQuote.of(host)));
+        } else {
+            boolean unusual = isUnusual(value.substring(0, slash), address);
+            spelled(cidr, "CIDR value", "CIDR value", text + "/" + length, unusual);
         }
     }
 
@@ -81,29 +52,41 @@ public final class AddressWarnings {
      * @param inIpv6 their name after the word IPv6
      * @param usual the value in its usual form
      */
-    private static List<String> spelled(
-            String at, String what, String inIpv6, String value, String usual, boolean unusual) {
+    private static void spelled(
+            Field field, String what, String inIpv6, String usual, boolean unusual) {
         if (unusual) {
-            return List.of(
-                    at
-                            + ": non-standard "
-                            + what
-                            + " "
-                            + GoQuote.of(value)
-                            + " is invalid: use "
-                            + GoQuote.of(usual));
+            field.warn(
+                    "non-standard %s %s is invalid: use %s"
+                            .formatted(what, GoQuote.of(field.text()), GoQuote.of(usual)));
+        } else if (!usual.equals(field.text())) {
+            field.warn(
+                    "IPv6 %s %s should be in RFC 5952 canonical format (%s)"
+                            .formatted(inIpv6, GoQuote.of(field.text()), GoQuote.of(usual)));
         }
-        return usual.equals(value)
-                ? List.of()
-                : List.of(
-                        at
-                                + ": IPv6 "
-                                + inIpv6
-                                + " "
-                                + GoQuote.of(value)
-                                + " should be in RFC 5952 canonical format ("
-                                + GoQuote.of(usual)
-                                + ")");
+    }
+
+    public static List<String> ip(String at, String value) {
+        return Field.warnings(StringNode.valueOf(value), ip -> ip(ip.called(at)));
+    }
+
+    public static List<String> cidr(String at, String value) {
+        return Field.warnings(StringNode.valueOf(value), cidr -> cidr(cidr.called(at)));
+    }
+
+    public static void ips(JsonNode list, String at, List<String> warnings) {
+        warnings.addAll(
+                Field.warnings(list, all -> all.called(at).items().forEach(AddressWarnings::ip)));
+    }
+
+    public static void ips(JsonNode list, String field, String at, List<String> warnings) {
+        warnings.addAll(
+                Field.warnings(
+                        list, all -> all.called(at).items().forEach(each -> ip(each.at(field)))));
+    }
+
+    public static void cidrs(JsonNode list, String at, List<String> warnings) {
+        warnings.addAll(
+                Field.warnings(list, all -> all.called(at).items().forEach(AddressWarnings::cidr)));
     }
 
     /** Whether an address has leading zeros, or is an IPv4 address in IPv6 form. */

@@ -55,8 +55,8 @@ public final class EmbeddedJson {
         try {
             tree = EmbeddedTypes.read(annotation.text().getBytes(StandardCharsets.UTF_8), goType);
         } catch (DecodeException e) {
-            annotations.errors().invalid(annotations.path(), key, String.valueOf(e.getMessage()));
+            annotations.invalid(key, String.valueOf(e.getMessage()));
         }
-        return new Field(tree, annotation.path(), annotation.errors());
+        return annotation.holding(tree);
     }
 }

@@ -4,43 +4,92 @@ import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Quantity;
+import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.IntNode;
 import tools.jackson.databind.node.StringNode;
 
 /**
- * A field of an object: its value, its path, and the list for its errors.
+ * A field of an object: its value, its path, and the list for its errors and warnings.
  *
- * @param value a missing node if the field isn't set
- * @param path {@code spec.rules[0].verbs}; empty for the whole object
+ * <p>The methods navigate ({@link #at}), read ({@link #text}), report without a condition ({@link
+ * #invalid(String)}), or check and report what is wrong ({@link #follows}). Most fields have no
+ * errors, so a path is built only when it is needed.
  */
-public record Field(JsonNode value, String path, FieldErrors errors) {
+public final class Field {
 
     public static final String NEGATIVE = "must be greater than or equal to 0";
     public static final String IMMUTABLE = "field is immutable";
     public static final String BY_POLICY = "disallowed by cluster policy";
+
+    private final JsonNode value;
+    private final Supplier<String> buildPath;
+    private final FieldErrors errors;
+    private @Nullable String path;
+
+    public Field(JsonNode value, String path, FieldErrors errors) {
+        this(value, () -> path, errors);
+    }
+
+    private Field(JsonNode value, Supplier<String> buildPath, FieldErrors errors) {
+        this.value = value;
+        this.buildPath = buildPath;
+        this.errors = errors;
+    }
 
     /** A whole object. */
     public static Field of(JsonNode object, FieldErrors errors) {
         return new Field(object, "", errors);
     }
 
-    /** The value of a map with this key. */
-    public Field key(String key) {
-        return new Field(value.path(key), path + "[" + key + "]", errors);
+    /** The warnings that {@code rules} find in a whole object. */
+    public static List<String> warnings(JsonNode object, Consumer<Field> rules) {
+        FieldErrors found = new FieldErrors();
+        rules.accept(of(object, found));
+        return found.warnings();
+    }
+
+    /** A missing node if the field isn't set. */
+    public JsonNode value() {
+        return value;
+    }
+
+    /** Such as {@code spec.rules[0].verbs}; empty for the whole object. */
+    public String path() {
+        if (path == null) {
+            path = buildPath.get();
+        }
+        return path;
+    }
+
+    public FieldErrors errors() {
+        return errors;
     }
 
     /** A field inside this one. */
     public Field at(String name) {
-        return new Field(value.path(name), path.isEmpty() ? name : path + "." + name, errors);
+        return new Field(
+                value.path(name), () -> path().isEmpty() ? name : path() + "." + name, errors);
+    }
+
+    /** The value of a map with this key. */
+    public Field key(String key) {
+        return new Field(value.path(key), () -> path() + "[" + key + "]", errors);
+    }
+
+    /** The item of a list with this index. */
+    public Field item(int index) {
+        return new Field(value.path(index), () -> path() + "[" + index + "]", errors);
     }
 
     /** The same value, whose errors name another path. */
@@ -48,11 +97,16 @@ public record Field(JsonNode value, String path, FieldErrors errors) {
         return new Field(value, otherPath, errors);
     }
 
+    /** Another value, whose errors name this path. */
+    public Field holding(JsonNode otherValue) {
+        return new Field(otherValue, buildPath, errors);
+    }
+
     /** The items of a list, each with its path. */
     public List<Field> items() {
         List<Field> items = new ArrayList<>();
         for (int i = 0; value.isArray() && i < value.size(); i++) {
-            items.add(new Field(value.path(i), path + "[" + i + "]", errors));
+            items.add(item(i));
         }
         return items;
     }
@@ -60,15 +114,17 @@ public record Field(JsonNode value, String path, FieldErrors errors) {
     /** The values of a map in the order of its keys, each with its path. */
     public TreeMap<String, Field> entries() {
         TreeMap<String, Field> entries = new TreeMap<>();
-        value.properties()
-                .forEach(each ->
-                        entries.put(
-                                each.getKey(),
-                                new Field(
-                                        each.getValue(),
-                                        path + "[" + each.getKey() + "]",
-                                        errors)));
+        for (String key : value.propertyNames()) {
+            entries.put(key, key(key));
+        }
         return entries;
+    }
+
+    /** Applies rules to this field if it is {@link #set}. */
+    public void whenSet(Consumer<Field> rules) {
+        if (set()) {
+            rules.accept(this);
+        }
     }
 
     /** Whether the field is set, in the sense of a pointer in Go. */
@@ -83,6 +139,16 @@ public record Field(JsonNode value, String path, FieldErrors errors) {
 
     public String text() {
         return value.asString("");
+    }
+
+    /** The texts of a list. */
+    public List<String> texts() {
+        return Trees.texts(value);
+    }
+
+    /** The number of items in a list or map. */
+    public int size() {
+        return value.size();
     }
 
     public long number() {
@@ -102,31 +168,97 @@ public record Field(JsonNode value, String path, FieldErrors errors) {
         }
     }
 
+    /** Warns the client with a text that starts with this path. */
+    public void warn(String detail) {
+        errors.warn(path() + ": " + detail);
+    }
+
     public void required(String detail) {
-        errors.required(path, detail);
+        errors.required(path(), detail);
     }
 
     public void forbidden(String detail) {
-        errors.forbidden(path, detail);
+        errors.forbidden(path(), detail);
     }
 
+    /** Reports the value; a missing one is shown as null. */
     public void invalid(String detail) {
-        errors.invalid(path, set() ? value : null, detail);
+        invalid(set() ? value : null, detail);
+    }
+
+    /** Reports a text; a missing one is shown as empty. */
+    public void invalidText(String detail) {
+        invalid(text(), detail);
+    }
+
+    /** Reports a number; a missing one is shown as 0. */
+    public void invalidNumber(String detail) {
+        invalid(number(), detail);
+    }
+
+    /** Reports this field, but shows another text, number, boolean or tree as its value. */
+    public void invalid(@Nullable Object shown, String detail) {
+        errors.invalid(path(), shown, detail);
+    }
+
+    /** Reports one error for each of the details, which may be none. */
+    public void invalid(@Nullable Object shown, List<String> details) {
+        for (String detail : details) {
+            invalid(shown, detail);
+        }
     }
 
     /** Reports a struct or a list of them, in the form of the internal type with this name. */
     public void invalidAs(String type, String detail) {
-        errors.invalid(path, InternalForm.shown(type, value), detail);
+        invalid(InternalForm.shown(type, value), detail);
     }
 
     public void duplicate() {
-        errors.duplicate(path, value);
+        duplicate(value);
+    }
+
+    public void duplicate(@Nullable Object shown) {
+        errors.duplicate(path(), shown);
+    }
+
+    public void duplicate(@Nullable Object shown, String detail) {
+        errors.add(FieldError.duplicate(path(), shown).with(detail));
+    }
+
+    public void notSupported(@Nullable Object shown, List<String> values) {
+        errors.notSupported(path(), shown, values);
+    }
+
+    /** Reports a name that refers to nothing. */
+    public void notFound() {
+        errors.notFound(path(), text());
+    }
+
+    public void tooLong(int maxBytes) {
+        errors.add(FieldError.tooLong(path(), maxBytes));
+    }
+
+    public void tooMany(int count, int max) {
+        errors.add(FieldError.tooMany(path(), count, max));
+    }
+
+    public void forbiddenIfSet(String detail) {
+        if (set()) {
+            forbidden(detail);
+        }
+    }
+
+    /** Forbids a text, list or map that isn't {@link #empty}. */
+    public void forbiddenUnlessEmpty(String detail) {
+        if (!empty()) {
+            forbidden(detail);
+        }
     }
 
     /** Reports a value that isn't one of these; a missing one is fine. */
     public void supported(List<String> values) {
         if (set() && !values.contains(text())) {
-            errors.notSupported(path, text(), values);
+            notSupported(text(), values);
         }
     }
 
@@ -164,7 +296,7 @@ public record Field(JsonNode value, String path, FieldErrors errors) {
 
     /** Reports each error that a rule finds in this text. */
     public void follows(Function<String, List<String>> rule) {
-        errors.invalid(path, text(), rule.apply(text()));
+        invalid(text(), rule.apply(text()));
     }
 
     /** Like {@link #follows}, for a text that may be missing or empty. */
@@ -184,14 +316,14 @@ public record Field(JsonNode value, String path, FieldErrors errors) {
     /** Like {@link #supported}, but a missing value is unsupported, too. */
     public void is(List<String> values) {
         if (!values.contains(text())) {
-            errors.notSupported(path, text(), values);
+            notSupported(text(), values);
         }
     }
 
     /** Reports a text that is among those seen before, and adds it to them. */
     public void unique(Set<String> seen) {
         if (!seen.add(text())) {
-            errors.duplicate(path, text());
+            duplicate(text());
         }
     }
 
@@ -202,32 +334,32 @@ public record Field(JsonNode value, String path, FieldErrors errors) {
 
     public void maxBytes(int max) {
         if (bytes() > max) {
-            errors.add(FieldError.tooLong(path, max));
+            tooLong(max);
         }
     }
 
     /** Reports a list or map that is too long; false if it is. */
     public boolean maxItems(int max) {
-        if (value.size() > max) {
-            errors.add(FieldError.tooMany(path, value.size(), max));
+        if (size() > max) {
+            tooMany(size(), max);
         }
-        return value.size() <= max;
+        return size() <= max;
     }
 
     public void between(long low, long high) {
         if (number() < low || number() > high) {
-            errors.invalid(path, number(), NameRules.range(low, high));
+            invalidNumber(NameRules.range(low, high));
         }
     }
 
     public void nonNegative() {
         if (number() < 0) {
-            errors.invalid(path, number(), NEGATIVE);
+            invalidNumber(NEGATIVE);
         }
     }
 
     public void port() {
-        errors.invalid(path, number(), NameRules.portNumber(number()));
+        invalid(number(), NameRules.portNumber(number()));
     }
 
     /**
@@ -251,6 +383,6 @@ public record Field(JsonNode value, String path, FieldErrors errors) {
                 old.isString()
                         ? StringNode.valueOf("")
                         : old.isNumber() ? IntNode.valueOf(0) : null;
-        errors.invalid(path, set() ? value : zero, IMMUTABLE);
+        invalid(set() ? value : zero, IMMUTABLE);
     }
 }

@@ -11,23 +11,16 @@ public final class FractionalBytes {
 
     private FractionalBytes() {}
 
-    /**
-     * @param amount may be missing
-     * @param at its field, such as {@code spec.overhead[memory]}
-     */
+    /** Ignores an amount that is missing or invalid. */
+    public static void warn(Field amount) {
+        Quantity quantity = amount.quantity();
+        if (quantity != null && !quantity.isWhole()) {
+            amount.warn(
+                    "fractional byte value \"" + quantity + "\" is invalid, must be an integer");
+        }
+    }
+
     public static void warn(JsonNode amount, String at, List<String> warnings) {
-        if (amount.isMissingNode() || amount.isNull()) {
-            return;
-        }
-        try {
-            Quantity quantity = Quantity.parse(amount.asString(""));
-            if (!quantity.isWhole()) {
-                warnings.add(
-                        "%s: fractional byte value \"%s\" is invalid, must be an integer"
-                                .formatted(at, quantity));
-            }
-        } catch (NumberFormatException e) {
-            // Validation reports the error.
-        }
+        warnings.addAll(Field.warnings(amount, field -> warn(field.called(at))));
     }
 }

@@ -9,9 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -21,7 +19,6 @@ public final class MetaValidation {
     private static final int TOTAL_ANNOTATION_BYTES = 256 * 1024;
     private static final Set<String> STANDARD_FINALIZERS =
             Set.of("kubernetes", "orphan", "foregroundDeletion");
-    private static final String IMMUTABLE = "field is immutable";
     private static final List<String> IMMUTABLE_FIELDS =
             List.of(
                     "name",
@@ -34,72 +31,86 @@ public final class MetaValidation {
     private MetaValidation() {}
 
     /** Checks the metadata of a new object, except its {@link #prefix}. */
-    public static void validate(
-            ObjectNode object, boolean namespaced, NameRule rule, FieldErrors errors) {
-        String name = Meta.name(object);
-        if (name.isEmpty()) {
-            errors.required("metadata.name", "name or generateName is required");
+    public static void validate(Field object, boolean namespaced, NameRule rule) {
+        Field metadata = object.at("metadata");
+        if (metadata.at("name").empty()) {
+            metadata.at("name").required("name or generateName is required");
         } else {
-            errors.invalid("metadata.name", name, rule.validate(name, false));
+            metadata.at("name").follows(name -> rule.validate(name, false));
         }
-        String namespace = Meta.namespace(object);
         if (namespaced) {
-            if (namespace.isEmpty()) {
-                errors.required("metadata.namespace", "");
-            } else {
-                errors.invalid("metadata.namespace", namespace, NameRules.dns1123Label(namespace));
-            }
-        } else if (!namespace.isEmpty()) {
-            errors.forbidden("metadata.namespace", "not allowed on this type");
+            metadata.at("namespace").needed(NameRules::dns1123Label);
+        } else {
+            metadata.at("namespace").forbiddenUnlessEmpty("not allowed on this type");
         }
-        if (Meta.generation(object) < 0) {
-            errors.invalid(
-                    "metadata.generation",
-                    Meta.generation(object),
-                    "must be greater than or equal to 0");
-        }
-        common(object, errors);
-        wellFormed(Meta.finalizers(object), errors);
+        metadata.at("generation").nonNegative();
+        common(metadata);
+        wellFormed(metadata.at("finalizers"));
     }
 
-    /** Checks {@code generateName}. */
-    public static void prefix(ObjectNode object, NameRule rule, FieldErrors errors) {
-        String generateName = Meta.text(object, "generateName");
-        if (!generateName.isEmpty()) {
-            errors.invalid(
-                    "metadata.generateName", generateName, rule.validate(generateName, true));
-        }
+    /** Checks an object's {@code generateName}. */
+    public static void prefix(Field object, NameRule rule) {
+        object.at("metadata").at("generateName").unlessEmpty(name -> rule.validate(name, true));
     }
 
     /**
      * Checks what an update may not change, and the rest of metadata. Upstream does this once for
      * all kinds and once more for each kind, so it reports these errors twice.
      */
-    public static void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        prefix(object, NameRule.PATH_SEGMENT, errors);
-        common(object, errors);
-        wellFormed(Meta.finalizers(object), errors);
-        validateChange(object, old, errors);
-        validateChange(object, old, errors);
+    public static void validateUpdate(Field object, ObjectNode old) {
+        Field metadata = object.at("metadata");
+        prefix(object, NameRule.PATH_SEGMENT);
+        common(metadata);
+        wellFormed(metadata.at("finalizers"));
+        validateChange(metadata, old);
+        validateChange(metadata, old);
     }
 
     /** The checks that upstream repeats for kinds whose whole new state is validated, too. */
+    public static void validateAgain(Field object) {
+        common(object.at("metadata"));
+        wellFormed(object.at("metadata").at("finalizers"));
+        validateFinalizers(object);
+    }
+
+    public static void validate(
+            ObjectNode object, boolean namespaced, NameRule rule, FieldErrors errors) {
+        validate(Field.of(object, errors), namespaced, rule);
+    }
+
+    public static void prefix(ObjectNode object, NameRule rule, FieldErrors errors) {
+        prefix(Field.of(object, errors), rule);
+    }
+
+    public static void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
+        validateUpdate(Field.of(object, errors), old);
+    }
+
     public static void validateAgain(ObjectNode object, FieldErrors errors) {
-        common(object, errors);
-        wellFormed(Meta.finalizers(object), errors);
-        validateFinalizers(object, errors);
+        validateAgain(Field.of(object, errors));
+    }
+
+    public static void validateFinalizers(ObjectNode object, FieldErrors errors) {
+        validateFinalizers(Field.of(object, errors));
+    }
+
+    public static void labels(Map<String, String> labels, String field, FieldErrors errors) {
+        ObjectNode tree = Trees.object();
+        labels.forEach(tree::put);
+        labels(new Field(tree, field, errors));
+    }
+
+    public static void annotations(
+            Map<String, String> annotations, String field, FieldErrors errors) {
+        ObjectNode tree = Trees.object();
+        annotations.forEach(tree::put);
+        annotations(new Field(tree, field, errors));
     }
 
     /** Checks the metadata in the template of a claim, which has only labels and annotations. */
     public static void validateTemplate(Field metadata) {
-        annotations(
-                Trees.map(metadata.value(), "annotations"),
-                metadata.path() + ".annotations",
-                metadata.errors());
-        labels(
-                Trees.map(metadata.value(), "labels"),
-                metadata.path() + ".labels",
-                metadata.errors());
+        annotations(metadata.at("annotations"));
+        labels(metadata.at("labels"));
         for (String name : metadata.value().propertyNames()) {
             if (!name.equals("labels") && !name.equals("annotations") && metadata.at(name).set()) {
                 // Upstream derives the path from the name in Go.
@@ -108,123 +119,111 @@ public final class MetaValidation {
         }
     }
 
-    private static void validateChange(ObjectNode object, ObjectNode old, FieldErrors errors) {
+    private static void validateChange(Field metadata, ObjectNode old) {
         if (Meta.deleting(old)) {
-            TreeSet<String> added = new TreeSet<>(Meta.finalizers(object));
-            Meta.finalizers(old).forEach(added::remove);
-            if (!added.isEmpty()) {
-                errors.forbidden(
-                        "metadata.finalizers",
-                        "no new finalizers can be added if the object is being deleted, found new"
-                                + " finalizers []string{"
-                                + added.stream()
-                                        .map(each -> '"' + each + '"')
-                                        .collect(Collectors.joining(", "))
-                                + "}");
+            noneAdded(metadata.at("finalizers"), Meta.finalizers(old));
+        }
+        if (metadata.at("resourceVersion").empty()) {
+            metadata.at("resourceVersion").invalidText("must be specified for an update");
+        }
+        if (metadata.at("generation").number() < Meta.generation(old)) {
+            metadata.at("generation").invalidNumber("must not be decremented");
+        }
+        for (String name : IMMUTABLE_FIELDS) {
+            if (!metadata.at(name).text().equals(old.path("metadata").path(name).asString(""))) {
+                metadata.at(name).invalid(Field.IMMUTABLE);
             }
         }
-        if (Meta.resourceVersion(object).isEmpty()) {
-            errors.invalid("metadata.resourceVersion", "", "must be specified for an update");
-        }
-        if (Meta.generation(object) < Meta.generation(old)) {
-            errors.invalid(
-                    "metadata.generation", Meta.generation(object), "must not be decremented");
-        }
-        for (String field : IMMUTABLE_FIELDS) {
-            JsonNode now = object.path("metadata").path(field);
-            if (!now.asString("").equals(old.path("metadata").path(field).asString(""))) {
-                errors.invalid("metadata." + field, now.isMissingNode() ? null : now, IMMUTABLE);
-            }
-        }
-        common(object, errors);
+        common(metadata);
     }
 
-    private static void common(ObjectNode object, FieldErrors errors) {
-        labels(Meta.labels(object), "metadata.labels", errors);
-        annotations(Meta.annotations(object), "metadata.annotations", errors);
-        ownerReferences(object.path("metadata").path("ownerReferences"), errors);
+    private static void noneAdded(Field finalizers, List<String> old) {
+        TreeSet<String> added = new TreeSet<>(finalizers.texts());
+        old.forEach(added::remove);
+        if (!added.isEmpty()) {
+            finalizers.forbidden(
+                    "no new finalizers can be added if the object is being deleted, found new"
+                            + " finalizers []string{\"%s\"}"
+                                    .formatted(String.join("\", \"", added)));
+        }
     }
 
-    public static void labels(Map<String, String> labels, String field, FieldErrors errors) {
-        new TreeMap<>(labels)
+    private static void common(Field metadata) {
+        labels(metadata.at("labels"));
+        annotations(metadata.at("annotations"));
+        ownerReferences(metadata.at("ownerReferences"));
+    }
+
+    public static void labels(Field labels) {
+        labels.entries()
                 .forEach((key, value) -> {
-                    errors.invalid(field, key, NameRules.qualifiedName(key));
-                    errors.invalid(field, value, NameRules.labelValue(value));
+                    labels.invalid(key, NameRules.qualifiedName(key));
+                    labels.invalid(value.text(), NameRules.labelValue(value.text()));
                 });
     }
 
-    public static void annotations(
-            Map<String, String> annotations, String field, FieldErrors errors) {
+    public static void annotations(Field annotations) {
         long bytes = 0;
-        for (Map.Entry<String, String> each : new TreeMap<>(annotations).entrySet()) {
-            errors.invalid(field, each.getKey(), NameRules.annotationKey(each.getKey()));
+        for (Map.Entry<String, Field> each : annotations.entries().entrySet()) {
+            annotations.invalid(each.getKey(), NameRules.annotationKey(each.getKey()));
             bytes += each.getKey().getBytes(StandardCharsets.UTF_8).length;
-            bytes += each.getValue().getBytes(StandardCharsets.UTF_8).length;
+            bytes += each.getValue().bytes();
         }
         if (bytes > TOTAL_ANNOTATION_BYTES) {
-            errors.add(FieldError.tooLong(field, TOTAL_ANNOTATION_BYTES));
+            annotations.tooLong(TOTAL_ANNOTATION_BYTES);
         }
     }
 
-    private static void ownerReferences(JsonNode references, FieldErrors errors) {
-        String field = "metadata.ownerReferences";
+    private static void ownerReferences(Field references) {
         String controller = "";
-        for (JsonNode reference : references) {
-            String at = field;
-            String apiVersion = reference.path("apiVersion").asString("");
-            if (apiVersion.isEmpty()
-                    || apiVersion.endsWith("/")
-                    || apiVersion.indexOf('/') != apiVersion.lastIndexOf('/')) {
-                errors.invalid(at + ".apiVersion", apiVersion, "version must not be empty");
-            }
-            for (String name : List.of("kind", "name", "uid")) {
-                if (reference.path(name).asString("").isEmpty()) {
-                    errors.invalid(at + "." + name, "", "must not be empty");
-                }
-            }
-            if ((apiVersion.equals("v1") || apiVersion.equals("/v1"))
-                    && reference.path("kind").asString("").equals("Event")) {
-                errors.invalid(at, reference, "/v1, Kind=Event is disallowed from being an owner");
-            }
-            if (reference.path("controller").asBoolean(false)) {
-                String name =
-                        reference.path("kind").asString("")
-                                + "/"
-                                + reference.path("name").asString("");
+        for (JsonNode each : references.value()) {
+            // Upstream's paths have no index here.
+            Field reference = references.holding(each);
+            ownerReference(reference);
+            if (reference.at("controller").flag()) {
+                String name = reference.at("kind").text() + "/" + reference.at("name").text();
                 if (!controller.isEmpty()) {
-                    errors.invalid(
-                            field,
-                            references,
+                    references.invalid(
                             "Only one reference can have Controller set to true. Found \"true\" in"
-                                    + " references for "
-                                    + controller
-                                    + " and "
-                                    + name);
+                                    + " references for %s and %s".formatted(controller, name));
                 }
                 controller = name;
             }
         }
     }
 
-    private static void wellFormed(List<String> finalizers, FieldErrors errors) {
-        String field = "metadata.finalizers";
-        for (String each : finalizers) {
-            errors.invalid(field, each, NameRules.qualifiedName(each));
+    private static void ownerReference(Field reference) {
+        String apiVersion = reference.at("apiVersion").text();
+        if (apiVersion.isEmpty()
+                || apiVersion.endsWith("/")
+                || apiVersion.indexOf('/') != apiVersion.lastIndexOf('/')) {
+            reference.at("apiVersion").invalidText("version must not be empty");
         }
-        if (finalizers.contains("orphan") && finalizers.contains("foregroundDeletion")) {
-            errors.invalid(
-                    field,
-                    FieldError.shown(finalizers),
+        for (String name : List.of("kind", "name", "uid")) {
+            if (reference.at(name).empty()) {
+                reference.at(name).invalidText("must not be empty");
+            }
+        }
+        if ((apiVersion.equals("v1") || apiVersion.equals("/v1"))
+                && reference.at("kind").text().equals("Event")) {
+            reference.invalid("/v1, Kind=Event is disallowed from being an owner");
+        }
+    }
+
+    private static void wellFormed(Field finalizers) {
+        List<String> names = finalizers.texts();
+        names.forEach(name -> finalizers.invalid(name, NameRules.qualifiedName(name)));
+        if (names.contains("orphan") && names.contains("foregroundDeletion")) {
+            finalizers.invalid(
+                    FieldError.shown(names),
                     "finalizer orphan and foregroundDeletion cannot be both set");
         }
     }
 
-    /** Checks finalizers. Only upstream's own can be without a domain. */
-    public static void validateFinalizers(ObjectNode object, FieldErrors errors) {
-        List<String> finalizers = Meta.finalizers(object);
-        for (int i = 0; i < finalizers.size(); i++) {
-            String each = finalizers.get(i);
-            errors.invalid("metadata.finalizers[" + i + "]", each, knownFinalizer(each));
+    /** Checks an object's finalizers. Only upstream's own can be without a domain. */
+    public static void validateFinalizers(Field object) {
+        for (Field finalizer : object.at("metadata").at("finalizers").items()) {
+            finalizer.follows(MetaValidation::knownFinalizer);
         }
     }
 

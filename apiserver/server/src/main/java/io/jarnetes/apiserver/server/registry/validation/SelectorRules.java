@@ -10,65 +10,63 @@ import tools.jackson.databind.JsonNode;
 /** The rules of {@code metav1.LabelSelector}. */
 public final class SelectorRules {
 
+    private static final Set<String> OPERATORS = Set.of("In", "NotIn", "Exists", "DoesNotExist");
+
     private SelectorRules() {}
 
-    public static void validate(JsonNode selector, String path, FieldErrors errors) {
-        MetaValidation.labels(
-                Trees.map(selector.path("matchLabels")), path + ".matchLabels", errors);
-        int i = 0;
-        for (JsonNode each : selector.path("matchExpressions")) {
-            String at = path + ".matchExpressions[" + i++ + "]";
-            String operator = Trees.text(each, "operator");
-            if (!Set.of("In", "NotIn", "Exists", "DoesNotExist").contains(operator)) {
-                errors.invalid(at + ".operator", operator, "not a valid selector operator");
-            }
-            valueCount(each, at, errors);
-            keyAndValues(each, at, errors);
+    public static void validate(Field selector) {
+        MetaValidation.labels(selector.at("matchLabels"));
+        for (Field requirement : selector.at("matchExpressions").items()) {
+            operator(requirement);
+            keyAndValues(requirement);
         }
     }
 
-    /** Checks that a requirement has values exactly if its operator needs some. */
-    public static void valueCount(JsonNode requirement, String path, FieldErrors errors) {
-        String operator = Trees.text(requirement, "operator");
-        boolean none = requirement.path("values").isEmpty();
-        if (none && Set.of("In", "NotIn").contains(operator)) {
-            errors.required(
-                    path + ".values", "must be specified when `operator` is 'In' or 'NotIn'");
+    public static void validate(JsonNode selector, String path, FieldErrors errors) {
+        validate(new Field(selector, path, errors));
+    }
+
+    /** Checks a requirement's operator, and that the number of values fits it. */
+    static void operator(Field requirement) {
+        if (!OPERATORS.contains(requirement.at("operator").text())) {
+            requirement.at("operator").invalidText("not a valid selector operator");
         }
-        if (!none && Set.of("Exists", "DoesNotExist").contains(operator)) {
-            errors.forbidden(
-                    path + ".values",
+        valueCount(requirement);
+    }
+
+    /** Checks that a requirement has values exactly if its operator needs some. */
+    public static void valueCount(Field requirement) {
+        String operator = requirement.at("operator").text();
+        Field values = requirement.at("values");
+        if (operator.equals("Exists") || operator.equals("DoesNotExist")) {
+            values.forbiddenUnlessEmpty(
                     "may not be specified when `operator` is 'Exists' or 'DoesNotExist'");
+        } else if (values.empty() && OPERATORS.contains(operator)) {
+            values.required("must be specified when `operator` is 'In' or 'NotIn'");
         }
     }
 
     /** Checks that a requirement's key and values could be those of a label. */
-    public static void keyAndValues(JsonNode requirement, String path, FieldErrors errors) {
-        String key = Trees.text(requirement, "key");
-        errors.invalid(path + ".key", key, NameRules.qualifiedName(key));
-        int i = 0;
-        for (String value : Trees.texts(requirement, "values")) {
-            errors.invalid(path + ".values[" + i++ + "]", value, NameRules.labelValue(value));
-        }
+    public static void keyAndValues(Field requirement) {
+        requirement.at("key").follows(NameRules::qualifiedName);
+        requirement.at("values").items().forEach(value -> value.follows(NameRules::labelValue));
     }
 
     /** Whether {@link #validate} finds no errors. */
     public static boolean isValid(JsonNode selector) {
         FieldErrors errors = new FieldErrors();
-        validate(selector, "", errors);
+        validate(Field.of(selector, errors));
         return errors.isEmpty();
     }
 
-    /**
-     * Checks that a workload's selector matches the pods of its own template. The selector must be
-     * valid.
-     */
-    public static void matchesTemplate(JsonNode selector, JsonNode labels, FieldErrors errors) {
-        if (!LabelSelector.of(selector).matches(Trees.map(labels))) {
-            errors.invalid(
-                    "spec.template.metadata.labels",
-                    labels.isMissingNode() ? null : labels,
-                    "`selector` does not match template `labels`");
+    /** Checks that a workload's valid selector matches the labels of its own template. */
+    public static void matchesTemplate(JsonNode selector, Field labels) {
+        if (!LabelSelector.of(selector).matches(Trees.map(labels.value()))) {
+            labels.invalid("`selector` does not match template `labels`");
         }
+    }
+
+    public static void matchesTemplate(JsonNode selector, JsonNode labels, FieldErrors errors) {
+        matchesTemplate(selector, new Field(labels, "spec.template.metadata.labels", errors));
     }
 }
