@@ -2,6 +2,8 @@
 # several where its fields exclude each other. NAME stands for the object's name, NUMBER for a unique
 # number, and SPACE for its namespace. Times are in 2001, which tells them from the servers' own.
 #
+# Beside 1.34, the objects of kinds and versions that it lacks are left out.
+#
 # Servers act on some of these objects once they are stored. So webhooks and policies match only
 # the API group none.example.com, which doesn't exist, and no Service that they name exists.
 parts:
@@ -641,7 +643,7 @@ objects:
 - {apiVersion: storage.k8s.io/v1, kind: VolumeAttributesClass, driverName: example.com, parameters: {a: b}}
 - apiVersion: admissionregistration.k8s.io/v1beta1
   kind: MutatingAdmissionPolicy
-  spec:
+  spec: &mutating
     <<: *policy
     matchConstraints: {resourceRules: [*nothing]}
     reinvocationPolicy: IfNeeded
@@ -649,6 +651,8 @@ objects:
     - {patchType: JSONPatch, jsonPatch: {expression: '[JSONPatch{op: "remove", path: "/a"}]'}}
     - {patchType: ApplyConfiguration, applyConfiguration: {expression: 'Object{}'}}
 - {apiVersion: admissionregistration.k8s.io/v1beta1, kind: MutatingAdmissionPolicyBinding, spec: *binding}
+- {apiVersion: admissionregistration.k8s.io/v1, kind: MutatingAdmissionPolicy, spec: *mutating}
+- {apiVersion: admissionregistration.k8s.io/v1, kind: MutatingAdmissionPolicyBinding, spec: *binding}
 - {apiVersion: admissionregistration.k8s.io/v1, kind: MutatingWebhookConfiguration, webhooks: [{<<: *hook, reinvocationPolicy: IfNeeded}]}
 - apiVersion: admissionregistration.k8s.io/v1
   kind: ValidatingAdmissionPolicy

@@ -50,6 +50,10 @@ record BuiltInCases(List<Manifest> manifests, BuiltInMistakes mistakes, RandomVa
         return writes;
     }
 
+    boolean hasSequences() {
+        return manifests.stream().anyMatch(BuiltInCases::isInert);
+    }
+
     /** Real writes by two managers, who may use other manifests and versions of the kind. */
     List<Write> sequence(int length) {
         Manifest first = random.pick(manifests.stream().filter(BuiltInCases::isInert).toList());

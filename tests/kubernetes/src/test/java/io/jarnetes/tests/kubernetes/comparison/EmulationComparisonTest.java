@@ -70,6 +70,7 @@ class EmulationComparisonTest {
 
     static Stream<Both<List<String>>> flags() {
         String older = "--emulated-version=kube=1.33";
+        String newer = "--emulated-version=1.34";
         List<String> betas =
                 List.of(
                         older,
@@ -81,7 +82,7 @@ class EmulationComparisonTest {
                 1,
                 Stream.of(
                         new Both<>(List.of(older), List.of(older)),
-                        new Both<>(List.<String>of(), List.of("--emulated-version=1.34")),
+                        new Both<>(List.of(newer), List.of(newer)),
                         new Both<>(betas, betas)));
     }
 

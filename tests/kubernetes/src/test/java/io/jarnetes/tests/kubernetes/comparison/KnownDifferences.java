@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
 
 /**
  * The differences that a generator may find. {@code src/test/testdata/comparison/versions.txt} has
- * those between Kubernetes 1.34 and 1.36, and {@code GENERATOR.txt} beside it has our own.
+ * those between Kubernetes 1.34 and 1.36, and only applies beside 1.34. {@code GENERATOR.txt} has
+ * our own.
  *
  * <p>Each paragraph gives a reason in lines that begin with {@code #}, and then a regular
  * expression on each line. A dot also matches a line break. In {@code versions.txt}, a line begins
@@ -30,11 +31,14 @@ final class KnownDifferences {
     }
 
     /** The feature gates with which upstream's 1.34 comes closest to 1.36. */
-    static String gates() throws IOException {
-        return String.join(",", ofVersions("gates"));
+    static List<String> gates() throws IOException {
+        return ofVersions("gates");
     }
 
     private static List<String> ofVersions(String name) throws IOException {
+        if (UpstreamVersion.chosen() == UpstreamVersion.SERVED) {
+            return List.of();
+        }
         return lines("versions.txt", "# Source: ").stream()
                 .filter(line -> line.startsWith(name + " "))
                 .map(line -> line.substring(name.length() + 1))

@@ -24,9 +24,13 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record Manifest(String path, List<String> subresources, ObjectNode object) {
 
+    /** Without the kinds and versions that upstream doesn't have yet. */
     static List<Manifest> builtIn() throws IOException, YamlException {
         byte[] text = Files.readAllBytes(Path.of("src/test/testdata/comparison/objects.yaml"));
-        return Trees.objects(Yaml.read(text).tree(), "objects").stream().map(Manifest::of).toList();
+        return Trees.objects(Yaml.read(text).tree(), "objects").stream()
+                .filter(object -> UpstreamVersion.chosen().has(resource(object)))
+                .map(Manifest::of)
+                .toList();
     }
 
     private static Manifest of(ObjectNode shared) {

@@ -9,8 +9,7 @@ import io.jarnetes.tests.kubernetes.comparison.Write.Option;
 import io.jarnetes.tests.kubernetes.comparison.Write.Verb;
 import io.jarnetes.tests.support.Seeds;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,12 +20,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Valid manifests of every kind get one or two mistakes, and go to both servers by every verb. Two
  * managers also take turns on objects of built-in kinds and of generated CRDs. A seed has a little
  * over 500 cases, and each is one judged write.
+ *
+ * <p>With {@code -Dkinds=Pod,Job}, all cases are of these built-in kinds.
  */
 @Tag("kubernetes")
 @Timeout(3600)
@@ -40,32 +40,12 @@ class ManifestComparisonTest {
     private static final int SEQUENCE_LENGTH = 6;
 
     private final List<Manifest> manifests = Manifest.builtIn();
-    private final ServerPair servers;
+    private final ManifestServers servers;
     private final Player player;
 
     ManifestComparisonTest() throws Exception {
-        List<String> flags =
-                List.of(
-                        "--runtime-config=admissionregistration.k8s.io/v1beta1=true",
-                        "--service-cluster-ip-range=10.0.0.0/16",
-                        "--allow-privileged=true");
-        List<String> upstream = new ArrayList<>(flags);
-        upstream.add("--feature-gates=" + KnownDifferences.gates());
-        // Each server stores what it does for users. Protobuf reads an empty list back as none.
-        upstream.add("--storage-media-type=application/vnd.kubernetes.protobuf");
-        servers = new ServerPair("manifests.log", new Both<>(upstream, flags));
+        servers = new ManifestServers(manifests);
         player = new Player(servers, new KnownDifferences(GENERATOR));
-        for (String name : manifests.stream().map(Manifest::namespace).distinct().toList()) {
-            servers.create("/api/v1/namespaces", "{\"metadata\":{\"name\":\"" + name + "\"}}");
-        }
-        servers.create(
-                "/api/v1/namespaces/pod/serviceaccounts", "{\"metadata\":{\"name\":\"default\"}}");
-        servers.create(
-                "/api/v1/namespaces/binding/serviceaccounts",
-                "{\"metadata\":{\"name\":\"default\"}}");
-        servers.create(
-                "/api/v1/namespaces/binding/pods",
-                "{\"metadata\":{\"name\":\"none\"},\"spec\":{\"containers\":[{\"name\":\"a\",\"image\":\"a\"}]}}");
     }
 
     @AfterAll
@@ -101,32 +81,45 @@ class ManifestComparisonTest {
 
     @Test
     void verdictsAndObjectsAreUpstreams() throws Exception {
-        JsonNode openApi = servers.send("GET", "/openapi/v2", "").upstream().json();
-        BuiltInMistakes mistakes = new BuiltInMistakes(manifests, openApi.path("definitions"));
+        List<Manifest> chosen = chosenManifests();
+        boolean allKinds = chosen.equals(manifests);
+        BuiltInMistakes mistakes = new BuiltInMistakes(manifests, servers.definitions());
+        List<Long> seeds = Seeds.block(GENERATOR, 10, 100).boxed().toList();
         // All CRDs come first, because upstream delays creations for some seconds after each.
-        Map<Long, CustomCases> custom = new LinkedHashMap<>();
-        for (long seed : Seeds.block(GENERATOR, 10, 100).toArray()) {
-            custom.put(seed, new CustomCases(servers, seed));
+        Map<Long, CustomCases> custom = new HashMap<>();
+        for (long seed : allKinds ? seeds : List.<Long>of()) {
+            custom.put(seed, new CustomCases(servers.usual(), seed));
         }
         Tally tally = new Tally(player);
-        for (Map.Entry<Long, CustomCases> each : custom.entrySet()) {
-            long seed = each.getKey();
+        for (long seed : seeds) {
             BuiltInCases cases =
                     new BuiltInCases(
-                            manifests, mistakes, new RandomValues(new SplittableRandom(seed)));
+                            chosen, mistakes, new RandomValues(new SplittableRandom(seed)));
             for (int i = 0; i < SINGLE_WRITES; i++) {
                 tally.play(seed, "", cases.single());
             }
-            for (int i = 0; i < BUILT_IN_SEQUENCES; i++) {
+            for (int i = 0; cases.hasSequences() && i < BUILT_IN_SEQUENCES; i++) {
                 tally.play(seed, "", cases.sequence(SEQUENCE_LENGTH));
             }
-            for (int i = 0; i < CUSTOM_SEQUENCES; i++) {
-                tally.play(
-                        seed,
-                        each.getValue().toString(),
-                        each.getValue().sequence(SEQUENCE_LENGTH));
+            CustomCases crd = custom.get(seed);
+            for (int i = 0; crd != null && i < CUSTOM_SEQUENCES; i++) {
+                tally.play(seed, crd.toString(), crd.sequence(SEQUENCE_LENGTH));
             }
         }
-        tally.assertAlike(Path.of("target/comparison", GENERATOR + ".txt"));
+        Path report = Path.of("target/comparison", GENERATOR + ".txt");
+        tally.assertAlike(report);
+        if (allKinds) {
+            tally.assertMostAreEqual(report);
+        }
+    }
+
+    private List<Manifest> chosenManifests() {
+        String named = System.getProperty("kinds");
+        if (named == null) {
+            return manifests;
+        }
+        List<String> kinds = List.of(named.split(",", -1));
+        assertThat(manifests.stream().map(Manifest::kind).distinct()).containsAll(kinds);
+        return manifests.stream().filter(each -> kinds.contains(each.kind())).toList();
     }
 }

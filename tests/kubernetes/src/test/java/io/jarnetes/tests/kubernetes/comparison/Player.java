@@ -22,7 +22,7 @@ final class Player {
                     "CustomResourceDefinition", "Established",
                     "FlowSchema", "Dangling");
 
-    private final ServerPair servers;
+    private final ManifestServers pairs;
     private final KnownDifferences known;
 
     /** The numbers of the objects that these writes have left; 0 if a server refused one. */
@@ -30,8 +30,8 @@ final class Player {
 
     private int objects;
 
-    Player(ServerPair servers, KnownDifferences known) {
-        this.servers = servers;
+    Player(ManifestServers pairs, KnownDifferences known) {
+        this.pairs = pairs;
         this.known = known;
     }
 
@@ -77,6 +77,7 @@ final class Player {
         String type = OWN_CONDITIONS.get(write.manifest().kind());
         if (type != null) {
             String path = names(write, number).apply(write.objectPath());
+            ServerPair servers = pairs.of(write.manifest());
             Eventually.until(
                     type + " of " + path,
                     () -> servers.send("GET", path, "").all(reply -> has(reply, type)));
@@ -97,10 +98,12 @@ final class Player {
         }
         // What is read back can differ from the answer to the write.
         String path = names(write, number).apply(write.objectPath());
-        return Judgement.of(write, servers.send("GET", path, "").map(Outcome::of), known);
+        Both<Reply> read = pairs.of(write.manifest()).send("GET", path, "");
+        return Judgement.of(write, read.map(Outcome::of), known);
     }
 
     Both<Reply> send(Write write, int number) throws IOException, InterruptedException {
+        ServerPair servers = pairs.of(write.manifest());
         Reply upstream;
         try {
             upstream = write.send(servers.clients().upstream(), names(write, number));

@@ -71,7 +71,7 @@ final class ServerPair implements AutoCloseable {
         int port = TestPorts.take(1).getFirst();
         upstream =
                 new UpstreamProcess(
-                        "kubernetes/usr/bin/kube-apiserver",
+                        UpstreamVersion.chosen().program(),
                         arguments(UPSTREAM, port, more.upstream()),
                         reports.resolve(log));
         ApiServerFlags flags = new ApiServerFlags();

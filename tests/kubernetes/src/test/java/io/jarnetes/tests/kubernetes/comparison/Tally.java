@@ -55,8 +55,7 @@ final class Tally {
 
     /** Writes the counts and all unknown differences to the file, and fails with the first few. */
     void assertAlike(Path file) throws IOException, InterruptedException {
-        String figures = cases + " cases: " + counts;
-        report.addFirst(figures + "\n");
+        report.addFirst(figures() + "\n");
         Files.write(file, report);
         StringBuilder smallest = new StringBuilder();
         for (Failure each : failures.stream().limit(MAX_SHRUNK).toList()) {
@@ -64,12 +63,20 @@ final class Tally {
             smallest.append("\n\n-Dseed=%d %s\n%s".formatted(each.seed(), each.about(), text));
         }
         if (!failures.isEmpty()) {
-            throw new AssertionError(figures + "; all differences are in " + file + smallest);
+            throw new AssertionError(figures() + "; all differences are in " + file + smallest);
         }
+    }
+
+    /** The limits are meant for a run with all kinds. */
+    void assertMostAreEqual(Path file) {
         double setAside = counts.getOrDefault(Grade.SET_ASIDE, 0);
-        assertThat(setAside / cases).as(figures).isLessThan(MAX_SET_ASIDE_SHARE);
+        assertThat(setAside / cases).as(figures()).isLessThan(MAX_SET_ASIDE_SHARE);
         assertThat(counts.getOrDefault(Grade.EQUAL, 0) / (cases - setAside))
-                .as("%s; see %s", figures, file)
+                .as("%s; see %s", figures(), file)
                 .isGreaterThanOrEqualTo(MIN_EQUAL_SHARE);
+    }
+
+    private String figures() {
+        return cases + " cases: " + counts;
     }
 }
