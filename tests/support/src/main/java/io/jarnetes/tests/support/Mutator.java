@@ -7,7 +7,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * Damages valid input in the ways that break parsers: wrong lengths, missing ends, tokens in the
- * wrong place, and very deep nesting.
+ * wrong place, very deep nesting, and very long runs of one piece.
  *
  * @param examples valid inputs, at least one
  * @param tokens pieces of the format's syntax, which random bytes would rarely hit
@@ -17,9 +17,18 @@ public record Mutator(List<byte[]> examples, List<byte[]> tokens) {
     /** Enough for a repeated opening bracket to overflow the stack of a recursive parser. */
     private static final int MAX_REPEATED_BYTES = 60_000;
 
-    /** One of the examples, with one to four changes. */
+    /** Long inputs are slow, so only one in this many is stretched. */
+    private static final int INPUTS_PER_STRETCH = 32;
+
+    /** One of the examples, either with one to four changes, or stretched to tens of kB. */
     public byte[] next(RandomGenerator random) {
         byte[] input = pick(examples, random);
+        if (random.nextInt(INPUTS_PER_STRETCH) == 0) {
+            // Two runs show work that grows with their product, such as a long path in each error.
+            return random.nextBoolean()
+                    ? stretch(input, MAX_REPEATED_BYTES, random.nextInt(input.length + 1), random)
+                    : stretchTwice(input, random);
+        }
         for (int changes = 1 + random.nextInt(1 + random.nextInt(4)); changes > 0; changes--) {
             input = change(input, random);
         }
@@ -34,8 +43,27 @@ public record Mutator(List<byte[]> examples, List<byte[]> tokens) {
             case 5, 6 -> replace(input, at, 1 + random.nextInt(8), new byte[0]);
             case 7, 8 -> replace(input, at, 0, piece(random));
             case 9, 10 -> replace(input, at, 1 + random.nextInt(4), piece(random));
-            default -> replace(input, at, 0, repeat(piece(random), random));
+            default -> replace(input, at, 0, repeat(piece(random), 2 + random.nextInt(30)));
         };
+    }
+
+    private byte[] stretchTwice(byte[] input, RandomGenerator random) {
+        int later = random.nextInt(input.length + 1);
+        byte[] once = stretch(input, MAX_REPEATED_BYTES / 2, later, random);
+        return stretch(once, MAX_REPEATED_BYTES / 2, random.nextInt(later + 1), random);
+    }
+
+    /**
+     * Inserts a long run and damages nothing else, so that the parser gets as far as the run. A
+     * piece that is repeated where it stands often leaves the input valid.
+     */
+    private byte[] stretch(byte[] input, int bytes, int at, RandomGenerator random) {
+        int end = Math.min(input.length, at + 1 + random.nextInt(1 + random.nextInt(24)));
+        byte[] piece =
+                at < end && random.nextBoolean()
+                        ? Arrays.copyOfRange(input, at, end)
+                        : piece(random);
+        return replace(input, at, 0, repeat(piece, bytes / Math.max(1, piece.length)));
     }
 
     /** A copy of the same length, with one to eight other bytes from the position on. */
@@ -77,12 +105,7 @@ public record Mutator(List<byte[]> examples, List<byte[]> tokens) {
         return Arrays.copyOfRange(example, from, to);
     }
 
-    private static byte[] repeat(byte[] piece, RandomGenerator random) {
-        // Long inputs are slow, so they are rare.
-        int times =
-                random.nextInt(16) == 0
-                        ? MAX_REPEATED_BYTES / Math.max(1, piece.length)
-                        : 2 + random.nextInt(30);
+    private static byte[] repeat(byte[] piece, int times) {
         ByteBuffer repeated = ByteBuffer.allocate(piece.length * times);
         while (repeated.hasRemaining()) {
             repeated.put(piece);

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -19,7 +20,9 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
 
 /**
  * Feeds a parser with seeded random input. For each input, the parser must return or throw a
- * documented error whose message says nothing of Java, within limits of CPU time and allocation.
+ * documented error whose message says nothing of Java, within limits of CPU time, allocation and
+ * the message's size. Some inputs are tens of kB long, so work that grows with the square of the
+ * input, or recursion for each character, breaks these limits.
  *
  * <pre>{@code
  * RandomInput.ofText("selectors", List.of("a=b", "a in (b,c)"), List.of("(", "!", "notin"))
@@ -28,12 +31,14 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
  * }</pre>
  *
  * <p>Each input has one of the {@link Seeds}, out of ten times as many. A failure lists the first
- * seed of each different fault.
+ * seed of each different fault. With {@code -Dseconds=N}, each parser gets further seeds until that
+ * time is over, and its slowest input is printed.
  */
 public final class RandomInput {
 
     private static final Duration MAX_CPU_TIME = Duration.ofSeconds(20);
     private static final long MAX_ALLOCATED_BYTES = 128L << 20;
+    private static final int MAX_MESSAGE_CHARS = 2 << 20;
     private static final Pattern JAVA_WORDS =
             Pattern.compile(
                     "\\b(javax?|sun|com\\.fasterxml|com\\.google|io\\.jarnetes|io\\.netty)\\.[a-z]+\\."
@@ -46,6 +51,15 @@ public final class RandomInput {
     private final Map<String, AssertionError> faults = new LinkedHashMap<>();
     private List<Class<?>> documented = List.of();
     private volatile Round round = new Round(0, new byte[0], 0);
+    private long accepted;
+    private long slowestNanos;
+    private String slowest = "";
+
+    /** A parser or a writer. */
+    @FunctionalInterface
+    public interface Step<A, B> {
+        B apply(A from) throws Exception;
+    }
 
     private record Round(long seed, byte[] input, long cpuNanosBefore) {}
 
@@ -80,6 +94,36 @@ public final class RandomInput {
         feed(count, input -> parser.accept(new String(input, UTF_8)));
     }
 
+    /** Like {@link #roundTrip}, for a format that is text in UTF-8. */
+    public <T> void roundTripText(int count, Step<String, T> parser, Step<T, String> writer) {
+        roundTrip(
+                count,
+                input -> parser.apply(new String(input, UTF_8)),
+                value -> writer.apply(value).getBytes(UTF_8));
+    }
+
+    /**
+     * Like {@link #feed}. Each value that the parser returns is also written and parsed again, and
+     * must then be equal.
+     */
+    public <T> void roundTrip(int count, Step<byte[], T> parser, Step<T, byte[]> writer) {
+        feed(
+                count,
+                input -> {
+                    T value = parser.apply(input);
+                    byte[] written = writer.apply(value);
+                    T again;
+                    try {
+                        again = parser.apply(written);
+                    } catch (Exception e) {
+                        throw new AssertionError("what was written is refused: " + e, e);
+                    }
+                    if (!Objects.deepEquals(value, again)) {
+                        throw new AssertionError("the value changes through " + quoted(written));
+                    }
+                });
+    }
+
     /** Calls the parser with each input, all on one new thread. The parser may assert more. */
     public void feed(int count, ThrowingConsumer<byte[]> parser) {
         long[] seeds = Seeds.block(name, count, 10 * count).toArray();
@@ -91,11 +135,22 @@ public final class RandomInput {
     }
 
     private void run(long[] seeds, ThrowingConsumer<byte[]> parser) {
+        // A single input is a fixed one, and gains nothing from more time.
+        long seconds = seeds.length > 1 ? Long.getLong("seconds", 0) : 0;
+        long end = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
         try {
-            for (long seed : seeds) {
+            long done = 0;
+            for (; done < seeds.length || System.nanoTime() - end < 0; done++) {
+                long seed = seeds[0] + done;
                 byte[] input = generator.apply(new SplittableRandom(seed));
                 round = new Round(seed, input, threads.getCurrentThreadCpuTime());
                 check(input, parser);
+            }
+            if (seconds > 0) {
+                long cpuSeconds = Duration.ofNanos(threads.getCurrentThreadCpuTime()).toSeconds();
+                System.out.printf(
+                        "%d inputs, %d accepted, in %d s of CPU time. %s%n",
+                        done, accepted, cpuSeconds, slowest);
             }
         } catch (RuntimeException | Error e) {
             note("the generator failed after this input", e);
@@ -106,16 +161,25 @@ public final class RandomInput {
         long allocatedBefore = threads.getCurrentThreadAllocatedBytes();
         try {
             parser.accept(input);
+            accepted++;
         } catch (Throwable thrown) {
+            String message = String.valueOf(thrown.getMessage());
             if (!documented.contains(thrown.getClass())) {
                 note("undocumented error", thrown);
-            } else if (JAVA_WORDS.matcher(String.valueOf(thrown.getMessage())).find()) {
+            } else if (message.length() > MAX_MESSAGE_CHARS) {
+                note("too long a message", thrown);
+            } else if (JAVA_WORDS.matcher(message).find()) {
                 note("Java's words in a message", thrown);
             }
         }
         long allocated = threads.getCurrentThreadAllocatedBytes() - allocatedBefore;
         if (allocated > MAX_ALLOCATED_BYTES) {
             note("too much memory", new AssertionError(allocated + " bytes"));
+        }
+        long cpuNanos = threads.getCurrentThreadCpuTime() - round.cpuNanosBefore();
+        if (cpuNanos > slowestNanos) {
+            slowestNanos = cpuNanos;
+            slowest = describe("the slowest took " + Duration.ofNanos(cpuNanos).toMillis() + " ms");
         }
     }
 
@@ -150,12 +214,18 @@ public final class RandomInput {
 
     private String describe(String fault) {
         Round failed = round;
-        String input = GoQuote.ofBytes(shortened(new String(failed.input(), ISO_8859_1)));
+        String input = quoted(failed.input());
         return "%s, -Dseed=%d: %s; input: %s".formatted(name, failed.seed(), fault, input);
     }
 
+    private static String quoted(byte[] bytes) {
+        return GoQuote.ofBytes(shortened(new String(bytes, ISO_8859_1)));
+    }
+
+    /** Keeps both ends, because a long run hides what follows it. */
     private static String shortened(String text) {
-        return text.length() <= 200 ? text : text.substring(0, 200) + "...";
+        int length = text.length();
+        return length <= 300 ? text : text.substring(0, 200) + "..." + text.substring(length - 100);
     }
 
     private static List<byte[]> utf8(List<String> texts) {
