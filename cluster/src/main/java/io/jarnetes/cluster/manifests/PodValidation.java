@@ -10,6 +10,7 @@ import io.jarnetes.apiserver.schema.defaults.Defaults;
 import io.jarnetes.apiserver.server.admission.plugins.PodReferences;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.pods.PodRules;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
 import io.jarnetes.apiserver.server.registry.validation.NameRule;
 import io.jarnetes.kubemodel.Trees;
@@ -78,8 +79,8 @@ final class PodValidation {
         DEFAULTS.apply(pod);
         StaticPod.assignToNode(pod);
         FieldErrors errors = new FieldErrors();
-        MetaValidation.validate(pod, true, NameRule.SUBDOMAIN, errors);
-        new PodRules(true).validateCreate(pod, errors);
+        MetaValidation.validate(Field.of(pod, errors), true, NameRule.SUBDOMAIN);
+        new PodRules(true).validateCreate(Field.of(pod, errors));
         return Stream.concat(
                         errors.all().stream().map(Object::toString),
                         PodReferences.first(pod.path("spec")).stream()

@@ -316,7 +316,7 @@ class GuardsTest {
         String pod =
                 "{spec: {containers: [{ports: [%s]}], volumes: [{secret: {items: [%s]}}]}}"
                         .formatted("{containerPort: 1},".repeat(50), "{path: a},".repeat(50));
-        assertThat(PodWarnings.of(object("Pod", pod), "template.")).hasSize(200);
+        assertThat(PodWarnings.of(object("Pod", pod), "template")).hasSize(200);
     }
 
     /** Creates a role as a user without rights; admission adds a rule with lists of this length. */

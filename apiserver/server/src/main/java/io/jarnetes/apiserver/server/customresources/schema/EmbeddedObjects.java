@@ -7,6 +7,7 @@ import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.definitions.DefinitionNames;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
 import io.jarnetes.apiserver.server.registry.validation.NameRule;
 import io.jarnetes.apiserver.server.tree.Meta;
@@ -150,9 +151,10 @@ public record EmbeddedObjects(TreeCodec codec) {
             if (Meta.name(object).isEmpty()) {
                 Meta.of(object).put("name", "unnamed");
             }
-            MetaValidation.prefix(object, NameRule.PATH_SEGMENT, errors);
+            Field whole = Field.of(object, errors);
+            MetaValidation.prefix(whole, NameRule.PATH_SEGMENT);
             MetaValidation.validate(
-                    object, !Meta.namespace(object).isEmpty(), NameRule.PATH_SEGMENT, errors);
+                    whole, !Meta.namespace(object).isEmpty(), NameRule.PATH_SEGMENT);
         } catch (DecodeException e) {
             errors.invalid(METADATA, metadata, String.valueOf(e.getMessage()));
         }

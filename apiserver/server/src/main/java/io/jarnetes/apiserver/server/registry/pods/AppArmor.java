@@ -13,6 +13,8 @@ final class AppArmor {
 
     static final String PREFIX = "container.apparmor.security.beta.kubernetes.io/";
     static final String LOCALHOST = "localhost/";
+    static final String DEPRECATED =
+            "deprecated since v1.30; use the \"appArmorProfile\" field instead";
 
     private AppArmor() {}
 
@@ -39,12 +41,7 @@ final class AppArmor {
                             .set("appArmorProfile", profile);
                 }
                 // Warn here, because later nobody can see that the field was missing.
-                context.warnings()
-                        .accept(
-                                "metadata.annotations["
-                                        + key
-                                        + "]: deprecated since v1.30; use the \"appArmorProfile\""
-                                        + " field instead");
+                context.warnings().accept("metadata.annotations[" + key + "]: " + DEPRECATED);
             }
         }
     }

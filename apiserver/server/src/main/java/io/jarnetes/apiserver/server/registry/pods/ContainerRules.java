@@ -1,13 +1,10 @@
 package io.jarnetes.apiserver.server.registry.pods;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.validation.Field;
-import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import tools.jackson.databind.JsonNode;
 
 /** Containers and init containers. */
 final class ContainerRules {
@@ -29,171 +26,127 @@ final class ContainerRules {
                     "startupProbe",
                     "lifecycle");
 
-    private final JsonNode spec;
+    private final Field spec;
     private final VolumeRules volumes;
     private final ProbeRules probes;
     private final boolean allowPrivileged;
-    private final FieldErrors errors;
+    private final Set<String> names = new HashSet<>();
 
-    ContainerRules(
-            JsonNode spec, VolumeRules volumes, boolean allowPrivileged, FieldErrors errors) {
+    ContainerRules(Field spec, VolumeRules volumes, boolean allowPrivileged) {
         this.spec = spec;
         this.volumes = volumes;
-        this.probes = new ProbeRules(spec.path("terminationGracePeriodSeconds").asLong(0));
+        this.probes = new ProbeRules(spec.at("terminationGracePeriodSeconds").number());
         this.allowPrivileged = allowPrivileged;
-        this.errors = errors;
     }
 
-    /**
-     * @param path the path of the spec
-     */
-    void validate(String path) {
-        JsonNode containers = spec.path("containers");
-        String list = path + ".containers";
-        if (containers.isEmpty()) {
-            errors.required(list, "");
+    void validate() {
+        spec.at("containers").needed();
+        List<Field> containers = spec.at("containers").items();
+        for (Field container : containers) {
+            common(container);
+            container.at("name").unique(names);
+            probes.validate(container);
+            RestartRules.onExit(container);
         }
-        Set<String> names = new HashSet<>();
         Set<String> hostPorts = new HashSet<>();
-        for (int i = 0; i < containers.size(); i++) {
-            JsonNode each = containers.path(i);
-            String at = list + "[" + i + "]";
-            common(each, at);
-            if (!names.add(Trees.text(each, "name"))) {
-                errors.duplicate(at + ".name", Trees.text(each, "name"));
-            }
-            probes.validate(each, at, errors);
-            RestartRules.onExit(new Field(each, at, errors));
-        }
-        for (int i = 0; i < containers.size(); i++) {
-            hostPorts(containers.path(i), list + "[" + i + "]", hostPorts);
-        }
-        initContainers(path + ".initContainers", names);
-        ephemeralContainers(path + ".ephemeralContainers", names);
+        containers.forEach(container -> hostPorts(container, hostPorts));
+        spec.at("initContainers").items().forEach(this::initContainer);
+        Set<String> targets = Set.copyOf(names);
+        spec.at("ephemeralContainers").items().forEach(each -> ephemeralContainer(each, targets));
     }
 
     /**
      * Ephemeral containers are for inspecting the others, so they may not have fields that other
      * parts of the cluster rely on, such as ports and probes.
      */
-    private void ephemeralContainers(String list, Set<String> names) {
-        Set<String> others = Set.copyOf(names);
-        JsonNode containers = spec.path("ephemeralContainers");
-        for (int i = 0; i < containers.size(); i++) {
-            JsonNode each = containers.path(i);
-            String at = list + "[" + i + "]";
-            common(each, at);
-            PodRules.trimmed(Trees.text(each, "image"), at + ".image", errors);
-            if (!names.add(Trees.text(each, "name"))) {
-                errors.duplicate(at + ".name", Trees.text(each, "name"));
+    private void ephemeralContainer(Field container, Set<String> targets) {
+        common(container);
+        trimmed(container.at("image"));
+        container.at("name").unique(names);
+        Field target = container.at("targetContainerName");
+        if (!target.empty() && !targets.contains(target.text())) {
+            target.notFound();
+        }
+        for (String name : container.setAmong(NOT_EPHEMERAL)) {
+            if (!name.equals("resources") || !container.at(name).empty()) {
+                container.at(name).forbidden(NOT_FOR_EPHEMERAL);
             }
-            String target = Trees.text(each, "targetContainerName");
-            if (!target.isEmpty() && !others.contains(target)) {
-                errors.notFound(at + ".targetContainerName", target);
-            }
-            for (String field : NOT_EPHEMERAL) {
-                JsonNode value = each.path(field);
-                if (field.equals("resources") ? !value.isEmpty() : each.hasNonNull(field)) {
-                    errors.forbidden(at + "." + field, NOT_FOR_EPHEMERAL);
-                }
-            }
-            JsonNode mounts = each.path("volumeMounts");
-            for (int j = 0; j < mounts.size(); j++) {
-                for (String field : List.of("subPath", "subPathExpr")) {
-                    if (!Trees.text(mounts.path(j), field).isEmpty()) {
-                        errors.forbidden(
-                                at + ".volumeMounts[" + j + "]." + field, NOT_FOR_EPHEMERAL);
-                    }
-                }
-            }
+        }
+        for (Field mount : container.at("volumeMounts").items()) {
+            mount.at("subPath").forbiddenUnlessEmpty(NOT_FOR_EPHEMERAL);
+            mount.at("subPathExpr").forbiddenUnlessEmpty(NOT_FOR_EPHEMERAL);
         }
     }
 
-    private void initContainers(String list, Set<String> names) {
-        JsonNode containers = spec.path("initContainers");
-        for (int i = 0; i < containers.size(); i++) {
-            JsonNode each = containers.path(i);
-            String at = list + "[" + i + "]";
-            common(each, at);
-            RestartRules.onExit(new Field(each, at, errors));
-            String name = Trees.text(each, "name");
-            if (!name.isEmpty() && !names.add(name)) {
-                errors.duplicate(at + ".name", name);
-            }
-            // Init containers run one after the other, so several may use the same host port.
-            hostPorts(each, at, new HashSet<>());
-            if (Trees.text(each, "restartPolicy").equals("Always")) {
-                probes.validate(each, at, errors);
-            } else {
-                ProbeRules.forbid(each, at, errors);
-                RestartRules.neverOnResize(new Field(each, at, errors).at("resizePolicy"));
-            }
+    private void initContainer(Field container) {
+        common(container);
+        RestartRules.onExit(container);
+        if (!container.at("name").empty()) {
+            container.at("name").unique(names);
         }
-    }
-
-    private void common(JsonNode container, String at) {
-        String name = Trees.text(container, "name");
-        if (name.isEmpty()) {
-            errors.required(at + ".name", "");
+        // Init containers run one after the other, so several may use the same host port.
+        hostPorts(container, new HashSet<>());
+        if (container.at("restartPolicy").text().equals("Always")) {
+            probes.validate(container);
         } else {
-            errors.invalid(at + ".name", name, NameRules.dns1123Label(name));
+            ProbeRules.forbid(container);
+            RestartRules.neverOnResize(container.at("resizePolicy"));
         }
-        Checks.required(container, at, "image", errors);
-        Checks.oneOf(container, at, "terminationMessagePolicy", MESSAGES, errors);
-        ports(container.path("ports"), at + ".ports");
-        EnvRules.env(container.path("env"), at + ".env", errors);
-        EnvRules.envFrom(container.path("envFrom"), at + ".envFrom", errors);
-        volumes.mounts(container, at + ".volumeMounts", errors);
-        volumes.devices(container, at + ".volumeDevices", errors);
-        Checks.oneOf(container, at, "imagePullPolicy", PULL, errors);
-        ResourceRules.validate(container.path("resources"), at + ".resources", errors);
-        Field field = new Field(container, at, errors);
-        PodClaims.ofContainer(field.at("resources").at("claims"), spec);
-        RestartRules.onResize(field.at("resizePolicy"), spec);
-        JsonNode security = container.path("securityContext");
-        if (!allowPrivileged && security.path("privileged").asBoolean(false)) {
-            errors.forbidden(at + ".securityContext.privileged", Field.BY_POLICY);
-        }
-        SecurityRules.container(
-                security, spec.path("hostUsers").asBoolean(true), at + ".securityContext", errors);
     }
 
-    private void ports(JsonNode ports, String path) {
+    private void common(Field container) {
+        container.at("name").needed(NameRules::dns1123Label);
+        container.at("image").needed();
+        container.at("terminationMessagePolicy").oneOf(MESSAGES);
+        ports(container.at("ports"));
+        EnvRules.env(container.at("env"));
+        EnvRules.envFrom(container.at("envFrom"));
+        volumes.mounts(container);
+        volumes.devices(container);
+        container.at("imagePullPolicy").oneOf(PULL);
+        ResourceRules.validate(container.at("resources"));
+        PodClaims.ofContainer(container.at("resources").at("claims"), spec.value());
+        RestartRules.onResize(container.at("resizePolicy"), spec.value());
+        Field security = container.at("securityContext");
+        if (!allowPrivileged && security.at("privileged").flag()) {
+            security.at("privileged").forbidden(Field.BY_POLICY);
+        }
+        SecurityRules.container(security, !spec.at("hostUsers").turnedOff());
+    }
+
+    static void trimmed(Field image) {
+        if (!image.text().equals(image.text().strip())) {
+            image.invalid("must not have leading or trailing whitespace");
+        }
+    }
+
+    private static void ports(Field ports) {
         Set<String> names = new HashSet<>();
-        for (int i = 0; i < ports.size(); i++) {
-            JsonNode port = ports.path(i);
-            String at = path + "[" + i + "]";
-            String name = Trees.text(port, "name");
-            if (!name.isEmpty()) {
-                List<String> complaints = NameRules.portName(name);
-                errors.invalid(at + ".name", name, complaints);
-                if (complaints.isEmpty() && !names.add(name)) {
-                    errors.duplicate(at + ".name", name);
-                }
-            }
-            long number = port.path("containerPort").asLong(0);
-            if (number == 0) {
-                errors.required(at + ".containerPort", "");
+        for (Field port : ports.items()) {
+            Field name = port.at("name");
+            if (!name.empty() && NameRules.portName(name.text()).isEmpty()) {
+                name.unique(names);
             } else {
-                errors.invalid(at + ".containerPort", number, NameRules.portNumber(number));
+                name.unlessEmpty(NameRules::portName);
             }
-            long hostPort = port.path("hostPort").asLong(0);
-            if (hostPort != 0) {
-                errors.invalid(at + ".hostPort", hostPort, NameRules.portNumber(hostPort));
+            if (port.at("containerPort").number() == 0) {
+                port.at("containerPort").required("");
+            } else {
+                port.at("containerPort").port();
             }
-            Checks.oneOf(port, at, "protocol", PROTOCOLS, errors);
+            if (port.at("hostPort").number() != 0) {
+                port.at("hostPort").port();
+            }
+            port.at("protocol").oneOf(PROTOCOLS);
         }
     }
 
-    private void hostPorts(JsonNode container, String at, Set<String> taken) {
-        JsonNode ports = container.path("ports");
-        for (int i = 0; i < ports.size(); i++) {
-            JsonNode port = ports.path(i);
-            long number = port.path("hostPort").asLong(0);
-            String key =
-                    Trees.text(port, "protocol") + "/" + Trees.text(port, "hostIP") + "/" + number;
+    private static void hostPorts(Field container, Set<String> taken) {
+        for (Field port : container.at("ports").items()) {
+            long number = port.at("hostPort").number();
+            String key = port.at("protocol").text() + "/" + port.at("hostIP").text() + "/" + number;
             if (number != 0 && !taken.add(key)) {
-                errors.duplicate(at + ".ports[" + i + "].hostPort", key);
+                port.at("hostPort").duplicate(key);
             }
         }
     }

@@ -32,14 +32,13 @@ final class ContainerStatusRules {
                 if (!ended.isObject() || !lives(now.value(), name) || before.equals(now.value())) {
                     continue;
                 }
-                JsonNode container = Checks.named(spec.path(kind + "s"), name);
+                JsonNode container = PodLists.named(spec.path(kind + "s"), name);
                 if (kind.equals(EPHEMERAL)
                         || !RestartRules.mayRestart(
                                 spec, container, ended.path("exitCode").asLong(0))) {
-                    now.errors()
-                            .forbidden(
-                                    now.path() + "[" + i + "].state",
-                                    "may not be transitioned to non-terminated state");
+                    now.item(i)
+                            .at("state")
+                            .forbidden("may not be transitioned to non-terminated state");
                 }
             }
         }
@@ -65,7 +64,7 @@ final class ContainerStatusRules {
                 for (Field resource : resources.items()) {
                     requested(
                             resource.at("name"),
-                            Checks.named(spec.path(kind + "s"), each.at("name").text()));
+                            PodLists.named(spec.path(kind + "s"), each.at("name").text()));
                     health(resource.at("resources"));
                 }
             }
@@ -80,9 +79,9 @@ final class ContainerStatusRules {
             user.forbidden("cannot be set for a windows pod");
             return;
         }
-        user.at("uid").between(0, Integer.MAX_VALUE);
-        user.at("gid").between(0, Integer.MAX_VALUE);
-        user.at("supplementalGroups").items().forEach(each -> each.between(0, Integer.MAX_VALUE));
+        SecurityRules.id(user.at("uid"));
+        SecurityRules.id(user.at("gid"));
+        user.at("supplementalGroups").items().forEach(SecurityRules::id);
     }
 
     private static void requested(Field name, JsonNode container) {

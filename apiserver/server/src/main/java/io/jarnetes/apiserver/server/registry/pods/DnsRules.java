@@ -1,12 +1,9 @@
 package io.jarnetes.apiserver.server.registry.pods;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.validation.AddressRules;
 import io.jarnetes.apiserver.server.registry.validation.Field;
-import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.List;
-import tools.jackson.databind.JsonNode;
 
 /** How a pod resolves names, and what it calls itself. */
 final class DnsRules {
@@ -18,77 +15,52 @@ final class DnsRules {
 
     private DnsRules() {}
 
-    static void dnsConfig(JsonNode spec, String at, FieldErrors errors) {
-        JsonNode config = spec.path("dnsConfig");
-        JsonNode servers = config.path("nameservers");
-        if (Trees.text(spec, "dnsPolicy").equals("None")) {
-            if (!config.isObject()) {
-                errors.required(at, "must provide `dnsConfig` when `dnsPolicy` is None");
-                return;
-            }
-            if (servers.isEmpty()) {
-                errors.required(
-                        at + ".nameservers",
+    static void dnsConfig(Field spec) {
+        Field config = spec.at("dnsConfig");
+        Field servers = config.at("nameservers");
+        if (spec.at("dnsPolicy").text().equals("None") && servers.empty()) {
+            if (config.set()) {
+                servers.required(
                         "must provide at least one DNS nameserver when `dnsPolicy` is None");
-                return;
+            } else {
+                config.required("must provide `dnsConfig` when `dnsPolicy` is None");
             }
+            return;
         }
         if (servers.size() > MAX_NAMESERVERS) {
-            errors.invalid(
-                    at + ".nameservers",
-                    servers,
-                    "must not have more than " + MAX_NAMESERVERS + " nameservers");
+            servers.invalid("must not have more than " + MAX_NAMESERVERS + " nameservers");
         }
-        for (int i = 0; i < servers.size(); i++) {
-            String server = servers.path(i).asString("");
-            errors.invalid(at + ".nameservers[" + i + "]", server, AddressRules.ip(server));
-        }
-        searches(config.path("searches"), at + ".searches", errors);
-        JsonNode options = config.path("options");
-        for (int i = 0; i < options.size(); i++) {
-            if (Trees.text(options.path(i), "name").isEmpty()) {
-                errors.required(at + ".options[" + i + "]", "must not be empty");
+        servers.items().forEach(server -> server.follows(AddressRules::ip));
+        config.at("searches").whenSet(DnsRules::searches);
+        for (Field option : config.at("options").items()) {
+            if (option.at("name").empty()) {
+                option.required("must not be empty");
             }
         }
     }
 
-    private static void searches(JsonNode searches, String at, FieldErrors errors) {
+    private static void searches(Field searches) {
         if (searches.size() > MAX_SEARCHES) {
-            errors.invalid(
-                    at, searches, "must not have more than " + MAX_SEARCHES + " search paths");
+            searches.invalid("must not have more than " + MAX_SEARCHES + " search paths");
         }
-        if (String.join(" ", Trees.texts(searches)).length() > MAX_SEARCH_CHARACTERS) {
-            errors.invalid(
-                    at,
-                    searches,
-                    "must not have more than "
-                            + MAX_SEARCH_CHARACTERS
-                            + " characters (including spaces) in the search list");
+        if (String.join(" ", searches.texts()).length() > MAX_SEARCH_CHARACTERS) {
+            searches.invalid(
+                    "must not have more than %s characters (including spaces) in the search list"
+                            .formatted(MAX_SEARCH_CHARACTERS));
         }
-        for (int i = 0; i < searches.size(); i++) {
-            String search = searches.path(i).asString("");
-            if (!search.equals(".")) {
-                String bare =
-                        search.endsWith(".") ? search.substring(0, search.length() - 1) : search;
+        for (Field search : searches.items()) {
+            String name = search.text();
+            if (!name.equals(".")) {
+                String bare = name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
                 // Search domains may also contain underscores.
-
-                errors.invalid(at + "[" + i + "]", bare, NameRules.underscoredSubdomain(bare));
+                search.invalid(bare, NameRules.underscoredSubdomain(bare));
             }
         }
     }
 
-    static void hostAliases(JsonNode aliases, String path, FieldErrors errors) {
-        for (int i = 0; i < aliases.size(); i++) {
-            String at = path + "[" + i + "]";
-            String ip = Trees.text(aliases.path(i), "ip");
-            errors.invalid(at + ".ip", ip, AddressRules.ip(ip));
-            JsonNode names = aliases.path(i).path("hostnames");
-            for (int j = 0; j < names.size(); j++) {
-                String name = names.path(j).asString("");
-                errors.invalid(
-                        at + ".hostnames[" + j + "]", name, NameRules.dns1123Subdomain(name));
-            }
-        }
+    static void hostAlias(Field alias) {
+        alias.at("ip").follows(AddressRules::ip);
+        alias.at("hostnames").items().forEach(name -> name.follows(NameRules::dns1123Subdomain));
     }
 
     static void hostnameOverride(Field spec) {

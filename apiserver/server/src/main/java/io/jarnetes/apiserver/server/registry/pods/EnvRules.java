@@ -1,6 +1,5 @@
 package io.jarnetes.apiserver.server.registry.pods;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.PathRules;
 import io.jarnetes.kubemodel.Trees;
@@ -15,9 +14,6 @@ import tools.jackson.databind.JsonNode;
 final class EnvRules {
 
     private static final Pattern NAME = Pattern.compile("[ -<>-~]+");
-    private static final String NAME_ERROR =
-            "a valid environment variable name must consist only of printable ASCII characters"
-                    + " other than '='";
     private static final Pattern SUBSCRIPT = Pattern.compile("(.+)\\['(.+)'\\]");
 
     /** All fields of a pod that the downward API knows. */
@@ -72,76 +68,68 @@ final class EnvRules {
                     "1", "1k", "1M", "1G", "1T", "1P", "1E", "1Ki", "1Mi", "1Gi", "1Ti", "1Pi",
                     "1Ei");
 
+    private static final List<String> SOURCES =
+            List.of(
+                    "fieldRef",
+                    "resourceFieldRef",
+                    "configMapKeyRef",
+                    "secretKeyRef",
+                    "fileKeyRef");
+    private static final String ONLY_ONE = "may not have more than one field specified at a time";
+
     private EnvRules() {}
 
-    static void env(JsonNode list, String path, FieldErrors errors) {
-        int i = 0;
-        for (JsonNode each : list) {
-            String at = path + "[" + i++ + "]";
-            String name = Trees.text(each, "name");
-            if (name.isEmpty()) {
-                errors.required(at + ".name", "");
-            } else if (!NAME.matcher(name).matches()) {
-                errors.invalid(at + ".name", name, NAME_ERROR);
-            }
-            if (Trees.present(each, "valueFrom")) {
-                valueFrom(each, at + ".valueFrom", errors);
-            }
+    static void env(Field variables) {
+        for (Field variable : variables.items()) {
+            variable.at("name").needed(EnvRules::name);
+            variable.at("valueFrom").whenSet(from -> valueFrom(from, variable.at("value")));
         }
     }
 
-    private static void valueFrom(JsonNode variable, String at, FieldErrors errors) {
-        JsonNode from = variable.path("valueFrom");
-        int sources = 0;
-        if (Trees.present(from, "fieldRef")) {
-            sources++;
-            field(from.path("fieldRef"), at + ".fieldRef", FIELDS, errors);
-        }
-        if (Trees.present(from, "resourceFieldRef")) {
-            sources++;
-            resource(from.path("resourceFieldRef"), at + ".resourceFieldRef", false, errors);
-        }
-        for (String source : List.of("configMapKeyRef", "secretKeyRef")) {
-            if (Trees.present(from, source)) {
-                sources++;
-                key(from.path(source), at + "." + source, errors);
-            }
-        }
-        if (Trees.present(from, "fileKeyRef")) {
-            sources++;
-            file(new Field(from, at, errors).at("fileKeyRef"));
-        }
+    private static List<String> name(String name) {
+        return NAME.matcher(name).matches()
+                ? List.of()
+                : List.of(
+                        "a valid environment variable name must consist only of printable ASCII"
+                                + " characters other than '='");
+    }
+
+    private static void valueFrom(Field from, Field value) {
+        from.at("fieldRef").whenSet(selector -> field(selector, FIELDS));
+        from.at("resourceFieldRef").whenSet(selector -> resource(selector, false));
+        from.at("configMapKeyRef").whenSet(EnvRules::key);
+        from.at("secretKeyRef").whenSet(EnvRules::key);
+        from.at("fileKeyRef").whenSet(EnvRules::file);
+        int sources = from.setAmong(SOURCES).size();
         if (sources == 0) {
-            errors.invalid(
-                    at,
+            from.invalid(
                     "",
                     "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`,"
                             + " `secretKeyRef` or `fileKeyRef`");
-        } else if (!Trees.text(variable, "value").isEmpty()) {
-            errors.invalid(at, "", "may not be specified when `value` is not empty");
+        } else if (!value.empty()) {
+            from.invalid("", "may not be specified when `value` is not empty");
         } else if (sources > 1) {
-            errors.invalid(at, "", "may not have more than one field specified at a time");
+            from.invalid("", ONLY_ONE);
         }
     }
 
     private static void file(Field selector) {
-        selector.at("key")
-                .needed(key -> NAME.matcher(key).matches() ? List.of() : List.of(NAME_ERROR));
+        selector.at("key").needed(EnvRules::name);
         selector.at("volumeName").needed(NameRules::dns1123Label);
         selector.at("path").needed(PathRules::noBacksteps);
     }
 
     /** Checks that variables are only read from files that the pod has written itself. */
     static void fileVolumes(Field spec) {
-        for (Field container : Checks.containers(spec)) {
+        for (Field container : PodLists.containers(spec)) {
             for (Field variable : container.at("env").items()) {
                 if (!Trees.present(variable.value(), "valueFrom", "fileKeyRef")) {
                     continue;
                 }
                 Field name = variable.at("valueFrom").at("fileKeyRef").at("volumeName");
-                JsonNode volume = Checks.named(spec.value().path("volumes"), name.text());
+                JsonNode volume = PodLists.named(spec.value().path("volumes"), name.text());
                 if (volume.isMissingNode()) {
-                    name.errors().notFound(name.path(), name.text());
+                    name.notFound();
                 } else if (!volume.hasNonNull("emptyDir")) {
                     name.invalid("referenced volume must be of type emptyDir");
                 }
@@ -149,43 +137,33 @@ final class EnvRules {
         }
     }
 
-    private static void key(JsonNode selector, String at, FieldErrors errors) {
-        String name = Trees.text(selector, "name");
-        errors.invalid(at + ".name", name, NameRules.dns1123Subdomain(name));
-        String key = Trees.text(selector, "key");
-        if (key.isEmpty()) {
-            errors.required(at + ".key", "");
-        } else {
-            errors.invalid(at + ".key", key, NameRules.configMapKey(key));
-        }
+    private static void key(Field selector) {
+        selector.at("name").follows(NameRules::dns1123Subdomain);
+        selector.at("key").needed(NameRules::configMapKey);
     }
 
     /**
      * @param supported fields that can be selected without a subscript
      */
-    static void field(JsonNode selector, String at, List<String> supported, FieldErrors errors) {
-        String version = Trees.text(selector, "apiVersion");
-        String path = Trees.text(selector, "fieldPath");
-        if (version.isEmpty()) {
-            errors.required(at + ".apiVersion", "");
+    static void field(Field selector, List<String> supported) {
+        Field version = selector.at("apiVersion");
+        Field path = selector.at("fieldPath");
+        if (version.empty() || path.empty()) {
+            (version.empty() ? version : path).required("");
             return;
         }
-        if (path.isEmpty()) {
-            errors.required(at + ".fieldPath", "");
-            return;
-        }
-        Matcher subscript = SUBSCRIPT.matcher(path);
-        boolean subscripted = subscript.matches();
-        String refusal = refusal(version, path, subscripted ? subscript.group(1) : "");
+        Matcher subscript = SUBSCRIPT.matcher(path.text());
+        String map = subscript.matches() ? subscript.group(1) : "";
+        String refusal = refusal(version.text(), path.text(), map);
         if (!refusal.isEmpty()) {
-            errors.invalid(at + ".fieldPath", path, "error converting fieldPath: " + refusal);
-        } else if (subscripted) {
+            path.invalid("error converting fieldPath: " + refusal);
+        } else if (!map.isEmpty()) {
             String key = subscript.group(2);
-            boolean annotation = subscript.group(1).equals("metadata.annotations");
-            String checked = annotation ? key.toLowerCase(Locale.ROOT) : key;
-            errors.invalid(at, checked, NameRules.qualifiedName(checked));
-        } else if (!supported.contains(path.equals("spec.host") ? "spec.nodeName" : path)) {
-            errors.notSupported(at + ".fieldPath", path, supported);
+            String checked =
+                    map.equals("metadata.annotations") ? key.toLowerCase(Locale.ROOT) : key;
+            selector.invalid(checked, NameRules.qualifiedName(checked));
+        } else if (!path.text().equals("spec.host") || !supported.contains("spec.nodeName")) {
+            path.is(supported);
         }
     }
 
@@ -206,64 +184,40 @@ final class EnvRules {
     /**
      * @param volume whether it is for a volume, where a container must be named
      */
-    static void resource(JsonNode selector, String at, boolean volume, FieldErrors errors) {
-        String resource = Trees.text(selector, "resource");
-        boolean huge =
-                resource.startsWith("requests.hugepages-")
-                        || resource.startsWith("limits.hugepages-");
-        if (volume && Trees.text(selector, "containerName").isEmpty()) {
-            errors.required(at + ".containerName", "");
-        } else if (resource.isEmpty()) {
-            errors.required(at + ".resource", "");
-        } else if (!RESOURCES.contains(resource) && !huge) {
-            errors.notSupported(at + ".resource", resource, RESOURCES);
+    static void resource(Field selector, boolean volume) {
+        String resource = selector.at("resource").text();
+        if (volume && selector.at("containerName").empty()) {
+            selector.at("containerName").required("");
+        } else if (!resource.startsWith("requests.hugepages-")
+                && !resource.startsWith("limits.hugepages-")) {
+            selector.at("resource").oneOf(RESOURCES);
         }
-        String divisor = Trees.text(selector, "divisor");
-        if (divisor.isEmpty() || divisor.equals("0")) {
-            return;
-        }
+        Field divisor = selector.at("divisor");
         boolean cpu = resource.endsWith(".cpu");
         List<String> divisors = cpu ? List.of("1m", "1") : BYTES;
-        if (!divisors.contains(divisor)) {
+        if (!divisor.empty() && !divisor.text().equals("0") && !divisors.contains(divisor.text())) {
             String what = resource.substring(resource.indexOf('.') + 1);
-            errors.invalid(
-                    at + ".divisor",
+            divisor.invalid(
                     resource,
                     "only divisor's values "
-                            + (cpu ? "1m and 1" : String.join(", ", BYTES))
+                            + String.join(cpu ? " and " : ", ", divisors)
                             + " are supported with the "
                             + (what.equals("ephemeral-storage") ? "local ephemeral storage" : what)
                             + " resource");
         }
     }
 
-    static void envFrom(JsonNode list, String path, FieldErrors errors) {
-        int i = 0;
-        for (JsonNode each : list) {
-            String at = path + "[" + i++ + "]";
-            String prefix = Trees.text(each, "prefix");
-            if (!prefix.isEmpty() && !NAME.matcher(prefix).matches()) {
-                errors.invalid(at + ".prefix", prefix, NAME_ERROR);
+    static void envFrom(Field list) {
+        for (Field each : list.items()) {
+            each.at("prefix").unlessEmpty(EnvRules::name);
+            List<String> sources = each.setAmong(List.of("configMapRef", "secretRef"));
+            for (String source : sources) {
+                each.at(source).at("name").needed(NameRules::dns1123Subdomain);
             }
-            int sources = 0;
-            for (String source : List.of("configMapRef", "secretRef")) {
-                if (Trees.present(each, source)) {
-                    sources++;
-                    String name = Trees.text(each.path(source), "name");
-                    if (name.isEmpty()) {
-                        errors.required(at + "." + source + ".name", "");
-                    } else {
-                        errors.invalid(
-                                at + "." + source + ".name",
-                                name,
-                                NameRules.dns1123Subdomain(name));
-                    }
-                }
-            }
-            if (sources == 0) {
-                errors.invalid(path, "", "must specify one of: `configMapRef` or `secretRef`");
-            } else if (sources > 1) {
-                errors.invalid(path, "", "may not have more than one field specified at a time");
+            if (sources.isEmpty()) {
+                list.invalid("", "must specify one of: `configMapRef` or `secretRef`");
+            } else if (sources.size() > 1) {
+                list.invalid("", ONLY_ONE);
             }
         }
     }

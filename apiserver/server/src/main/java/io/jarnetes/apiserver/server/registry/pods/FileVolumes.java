@@ -1,8 +1,7 @@
 package io.jarnetes.apiserver.server.registry.pods;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.PathRules;
-import io.jarnetes.kubemodel.Trees;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -11,141 +10,102 @@ import tools.jackson.databind.JsonNode;
 /** Volumes whose files the kubelet writes: Secrets, ConfigMaps, tokens and fields of the pod. */
 final class FileVolumes {
 
-    private static final String MODE =
-            "must be a number between 0 and 0777 (octal), both inclusive";
+    private static final List<String> PROJECTIONS =
+            List.of("secret", "configMap", "downwardAPI", "serviceAccountToken");
     private static final int MAX_MODE = 0777;
     private static final long MIN_TOKEN_SECONDS = 600;
     private static final long MAX_TOKEN_SECONDS = 1L << 32;
 
     private FileVolumes() {}
 
-    static void validate(String type, JsonNode source, String at, FieldErrors errors) {
-        switch (type) {
-            case "secret" -> keyed(source, "secretName", at, errors);
-            case "configMap" -> keyed(source, "name", at, errors);
-            case "projected" -> projected(source, at, errors);
-            default -> {
-                mode(source, "defaultMode", at, errors);
-                downward(source.path("items"), at, errors);
-            }
+    /**
+     * @param name the field that names the Secret or ConfigMap
+     */
+    static void keyed(Field source, String name) {
+        source.at(name).needed();
+        mode(source.at("defaultMode"));
+        source.at("items").items().forEach(FileVolumes::keyedFile);
+    }
+
+    private static void keyedFile(Field file) {
+        file.at("key").needed();
+        file.at("path").needed(PathRules::inVolume);
+        mode(file.at("mode"));
+    }
+
+    private static void mode(Field mode) {
+        if (mode.number() < 0 || mode.number() > MAX_MODE) {
+            mode.invalid("must be a number between 0 and 0777 (octal), both inclusive");
         }
     }
 
-    private static void keyed(JsonNode source, String name, String at, FieldErrors errors) {
-        Checks.required(source, at, name, errors);
-        mode(source, "defaultMode", at, errors);
-        items(source.path("items"), at + ".items", errors);
+    static void downward(Field source) {
+        mode(source.at("defaultMode"));
+        downwardFiles(source);
     }
 
-    private static void items(JsonNode items, String path, FieldErrors errors) {
-        for (int i = 0; i < items.size(); i++) {
-            String at = path + "[" + i + "]";
-            Checks.required(items.path(i), at, "key", errors);
-            Checks.required(items.path(i), at, "path", errors);
-            localPath(Trees.text(items.path(i), "path"), at + ".path", errors);
-            mode(items.path(i), "mode", at, errors);
-        }
-    }
-
-    private static void mode(JsonNode source, String field, String at, FieldErrors errors) {
-        JsonNode mode = source.path(field);
-        if (mode.isNumber() && (mode.asLong() < 0 || mode.asLong() > MAX_MODE)) {
-            errors.invalid(at + "." + field, mode, MODE);
-        }
-    }
-
-    private static void localPath(String path, String at, FieldErrors errors) {
-        errors.invalid(at, path, PathRules.inVolume(path));
-    }
-
-    private static void downward(JsonNode items, String at, FieldErrors errors) {
-        for (JsonNode item : items) {
-            Checks.required(item, at, "path", errors);
-            localPath(Trees.text(item, "path"), at + ".path", errors);
-            boolean field = Trees.present(item, "fieldRef");
-            boolean resource = Trees.present(item, "resourceFieldRef");
-            if (field) {
-                EnvRules.field(
-                        item.path("fieldRef"), at + ".fieldRef", EnvRules.VOLUME_FIELDS, errors);
-                if (resource) {
-                    errors.invalid(
-                            at,
+    private static void downwardFiles(Field source) {
+        for (JsonNode item : source.at("items").value()) {
+            // Upstream's errors name the source, not its item.
+            Field file = source.holding(item);
+            file.at("path").needed(PathRules::inVolume);
+            Field resource = file.at("resourceFieldRef");
+            if (file.at("fieldRef").set()) {
+                EnvRules.field(file.at("fieldRef"), EnvRules.VOLUME_FIELDS);
+                if (resource.set()) {
+                    file.invalid(
                             "resource",
                             "fieldRef and resourceFieldRef can not be specified simultaneously");
                 }
-            } else if (resource) {
-                EnvRules.resource(
-                        item.path("resourceFieldRef"), at + ".resourceFieldRef", true, errors);
+            } else if (resource.set()) {
+                EnvRules.resource(resource, true);
             } else {
-                errors.required(at, "one of fieldRef and resourceFieldRef is required");
+                file.required("one of fieldRef and resourceFieldRef is required");
             }
-            mode(item, "mode", at, errors);
+            mode(file.at("mode"));
         }
     }
 
-    private static void projected(JsonNode source, String at, FieldErrors errors) {
-        mode(source, "defaultMode", at, errors);
-        JsonNode sources = source.path("sources");
+    static void projected(Field volume) {
+        mode(volume.at("defaultMode"));
         Set<String> paths = new HashSet<>();
-        for (int i = 0; i < sources.size(); i++) {
-            JsonNode each = sources.path(i);
-            String place = at + ".sources[" + i + "]";
-            int kinds = 0;
-            for (String kind : List.of("secret", "configMap")) {
-                if (Trees.present(each, kind)) {
-                    kinds++;
-                    Checks.required(each.path(kind), place + "." + kind, "name", errors);
-                    items(each.path(kind).path("items"), place + "." + kind + ".items", errors);
-                    conflicts(each.path(kind), paths, at, errors);
+        for (Field each : volume.at("sources").items()) {
+            List<String> kinds = each.setAmong(PROJECTIONS);
+            for (String kind : kinds) {
+                Field source = each.at(kind);
+                switch (kind) {
+                    case "downwardAPI" -> downwardFiles(source);
+                    case "serviceAccountToken" -> token(source, volume);
+                    default -> keyed(source, "name");
                 }
+                conflicts(source, paths, volume);
             }
-            if (Trees.present(each, "downwardAPI")) {
-                kinds++;
-                downward(each.path("downwardAPI").path("items"), place + ".downwardAPI", errors);
-                conflicts(each.path("downwardAPI"), paths, at, errors);
-            }
-            if (Trees.present(each, "serviceAccountToken")) {
-                kinds++;
-                token(each.path("serviceAccountToken"), place + ".serviceAccountToken", errors);
-            }
-            if (Trees.present(each, "clusterTrustBundle")
-                    || Trees.present(each, "podCertificate")) {
-                kinds++;
-            }
-            if (kinds > 1) {
-                errors.forbidden(place, "may not specify more than 1 volume type per source");
+            boolean other = each.at("clusterTrustBundle").set() || each.at("podCertificate").set();
+            if (kinds.size() + (other ? 1 : 0) > 1) {
+                each.forbidden("may not specify more than 1 volume type per source");
             }
         }
     }
 
     /** Reports two files with the same path, one of which would be hidden. */
-    private static void conflicts(
-            JsonNode source, Set<String> paths, String at, FieldErrors errors) {
-        for (JsonNode item : source.path("items")) {
-            String path = Trees.text(item, "path");
+    private static void conflicts(Field source, Set<String> paths, Field volume) {
+        for (Field file : source.at("items").items()) {
+            String path = file.at("path").text();
             if (!path.isEmpty() && !paths.add(path)) {
-                String shown = source.has("name") ? Trees.text(source, "name") : path;
-                errors.invalid(at, shown, "conflicting duplicate paths");
+                String shown = source.value().has("name") ? source.at("name").text() : path;
+                volume.invalid(shown, "conflicting duplicate paths");
             }
         }
     }
 
-    private static void token(JsonNode token, String at, FieldErrors errors) {
-        long seconds = token.path("expirationSeconds").asLong(0);
-        if (seconds < MIN_TOKEN_SECONDS) {
-            errors.invalid(
-                    at + ".expirationSeconds",
-                    seconds,
-                    "may not specify a duration less than 10 minutes");
-        } else if (seconds > MAX_TOKEN_SECONDS) {
-            errors.invalid(
-                    at + ".expirationSeconds",
-                    seconds,
-                    "may not specify a duration larger than 2^32 seconds");
+    private static void token(Field token, Field volume) {
+        Field seconds = token.at("expirationSeconds");
+        if (seconds.number() < MIN_TOKEN_SECONDS) {
+            seconds.invalidNumber("may not specify a duration less than 10 minutes");
+        } else if (seconds.number() > MAX_TOKEN_SECONDS) {
+            seconds.invalid("may not specify a duration larger than 2^32 seconds");
         }
         // Upstream's error names the volume, not its source.
-        String volume = at.substring(0, at.indexOf(".sources["));
-        Checks.required(token, volume, "path", errors);
-        localPath(Trees.text(token, "path"), volume + ".path", errors);
+        volume.holding(token.value()).at("path").needed(PathRules::inVolume);
     }
 }

@@ -60,12 +60,12 @@ final class LabelKeys {
         for (Field keys : List.of(matched, mismatched)) {
             if (term.at("labelSelector").set()) {
                 keys.items().forEach(key -> key.follows(NameRules::qualifiedName));
-            } else if (!keys.empty()) {
-                keys.forbidden("must not be specified when labelSelector is not set");
+            } else {
+                keys.forbiddenUnlessEmpty("must not be specified when labelSelector is not set");
             }
         }
-        selectedOnce(term, Trees.texts(matched.value()));
-        Set<String> excluded = new HashSet<>(Trees.texts(mismatched.value()));
+        selectedOnce(term, matched.texts());
+        Set<String> excluded = new HashSet<>(mismatched.texts());
         for (Field key : matched.items()) {
             if (excluded.contains(key.text())) {
                 key.invalid("exists in both matchLabelKeys and mismatchLabelKeys");
@@ -80,11 +80,8 @@ final class LabelKeys {
         for (JsonNode expression : selector.path("matchExpressions")) {
             String key = Trees.text(expression, "key");
             if (!seen.add(key) && keys.contains(key)) {
-                term.errors()
-                        .invalid(
-                                term.path() + "[" + keys.lastIndexOf(key) + "]",
-                                key,
-                                "exists in both matchLabelKeys and labelSelector");
+                term.item(keys.lastIndexOf(key))
+                        .invalid(key, "exists in both matchLabelKeys and labelSelector");
             }
         }
     }

@@ -105,14 +105,12 @@ final class PathWarnings {
             for (int j = 0; j < i && warnings.size() < PodWarnings.MAX_CONFLICTS; j++) {
                 if (files.get(i).overlaps(files.get(j))) {
                     warnings.add(
-                            "volume "
-                                    + GoQuote.of(volume)
-                                    + " ("
-                                    + described
-                                    + "): overlapping paths: "
-                                    + files.get(i)
-                                    + " with "
-                                    + files.get(j));
+                            "volume %s (%s): overlapping paths: %s with %s"
+                                    .formatted(
+                                            GoQuote.of(volume),
+                                            described,
+                                            files.get(i),
+                                            files.get(j)));
                 }
             }
         }

@@ -24,13 +24,12 @@ final class PodAnnotations {
         if (annotations.empty()) {
             return;
         }
-        if (annotations.key(Pod.MIRROR).set() && spec.at("nodeName").empty()) {
-            annotations
-                    .key(Pod.MIRROR)
-                    .invalid("must set spec.nodeName if mirror pod annotation is set");
+        Field mirror = annotations.key(Pod.MIRROR);
+        if (mirror.set() && spec.at("nodeName").empty()) {
+            mirror.invalid("must set spec.nodeName if mirror pod annotation is set");
         }
-        Field tolerations = EmbeddedJson.annotation(annotations, TOLERATIONS, "[]core.Toleration");
-        SchedulingRules.tolerations(tolerations.value(), tolerations.path(), tolerations.errors());
+        SchedulingRules.tolerations(
+                EmbeddedJson.annotation(annotations, TOLERATIONS, "[]core.Toleration"));
         annotations.key(DELETION_COST).ifSet(PodAnnotations::cost);
         seccomp(annotations.at(POD_SECCOMP));
         for (String key : annotations.value().propertyNames()) {
@@ -55,16 +54,16 @@ final class PodAnnotations {
         String type = type(annotation.text(), "seccomp");
         if (type.equals("Localhost")) {
             String file = annotation.text().substring(AppArmor.LOCALHOST.length());
-            annotation.errors().invalid(annotation.path(), file, PathRules.descending(file));
+            annotation.invalid(file, PathRules.descending(file));
         } else if (annotation.set() && type.isEmpty()) {
             annotation.invalid("must be a valid seccomp profile");
         }
     }
 
     private static void appArmor(Field annotation, String container, Field spec) {
-        if (Checks.containers(spec).stream()
+        if (PodLists.containers(spec).stream()
                 .noneMatch(each -> each.at("name").text().equals(container))) {
-            annotation.errors().invalid(annotation.path(), container, "container not found");
+            annotation.invalid(container, "container not found");
         }
         if (!annotation.empty() && type(annotation.text(), "apparmor").isEmpty()) {
             annotation.invalid("invalid AppArmor profile name: " + GoQuote.of(annotation.text()));
@@ -90,7 +89,7 @@ final class PodAnnotations {
                 annotations.path(POD_SECCOMP),
                 spec.at("securityContext").at("seccompProfile"),
                 "seccomp");
-        List<Field> containers = Checks.containers(spec);
+        List<Field> containers = PodLists.containers(spec);
         for (Field each : containers) {
             match(
                     annotations.path(CONTAINER_SECCOMP + each.at("name").text()),

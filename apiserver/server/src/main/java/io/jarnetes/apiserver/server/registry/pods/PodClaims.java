@@ -54,11 +54,11 @@ final class PodClaims {
             }
             boolean again = !touched.add(name);
             if (used.contains(name) || (again && claim.at("request").empty())) {
-                claim.errors().duplicate(claim.path(), name);
+                claim.duplicate(name);
             } else {
                 claim.at("request").unlessEmpty(NameRules::dns1123Label);
                 if (!used.add(key(claim.value()))) {
-                    claim.errors().duplicate(claim.path(), key(claim.value()));
+                    claim.duplicate(key(claim.value()));
                 }
             }
             declared(claim, name, spec.path("resourceClaims"));
@@ -72,16 +72,12 @@ final class PodClaims {
     }
 
     private static void declared(Field claim, String name, JsonNode all) {
-        if (Checks.named(all, name).isMissingNode()) {
+        if (PodLists.named(all, name).isMissingNode()) {
             Set<String> names = new TreeSet<>(Trees.all(all, each -> Trees.text(each, "name")));
             names.remove("");
             String which = names.isEmpty() ? " which is empty" : ": " + String.join(", ", names);
-            claim.errors()
-                    .add(
-                            FieldError.notFound(claim.path(), name)
-                                    .with(
-                                            "must be one of the names in pod.spec.resourceClaims"
-                                                    + which));
+            String detail = "must be one of the names in pod.spec.resourceClaims" + which;
+            claim.errors().add(FieldError.notFound(claim.path(), name).with(detail));
         }
     }
 
@@ -90,7 +86,7 @@ final class PodClaims {
         Set<String> names = new HashSet<>();
         for (Field claim : status.at("resourceClaimStatuses").items()) {
             Field name = claim.at("name");
-            if (Checks.named(spec.path("resourceClaims"), name.text()).isMissingNode()) {
+            if (PodLists.named(spec.path("resourceClaims"), name.text()).isMissingNode()) {
                 name.invalid("must match the name of an entry in `spec.resourceClaims`");
             }
             name.unique(names);
@@ -111,9 +107,7 @@ final class PodClaims {
         Set<JsonNode> seen = new HashSet<>();
         for (Field mapping : mappings.items()) {
             requested(mapping.at("containerName"), mapping.at("resourceName"), spec);
-            mapping.at("requestName")
-                    .called(extended.path() + ".requestName")
-                    .follows(NameRules::dns1123Label);
+            extended.holding(mapping.value()).at("requestName").follows(NameRules::dns1123Label);
             if (!seen.add(mapping.value())) {
                 List.of("containerName", "resourceName", "requestName")
                         .forEach(field -> mapping.at(field).duplicate());
@@ -122,9 +116,9 @@ final class PodClaims {
     }
 
     private static void requested(Field name, Field resource, JsonNode spec) {
-        JsonNode container = Checks.named(spec.path("containers"), name.text());
+        JsonNode container = PodLists.named(spec.path("containers"), name.text());
         if (container.isMissingNode()) {
-            container = Checks.named(spec.path("initContainers"), name.text());
+            container = PodLists.named(spec.path("initContainers"), name.text());
         }
         if (container.isMissingNode()) {
             name.invalid(

@@ -1,6 +1,5 @@
 package io.jarnetes.apiserver.server.registry.pods;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.InternalForm;
 import io.jarnetes.apiserver.server.tree.Semantic;
@@ -19,46 +18,41 @@ public final class PodPartRules {
     private PodPartRules() {}
 
     /** Ephemeral containers can only be added; a patch may have changed their order. */
-    public static void ephemeralContainers(JsonNode spec, JsonNode old, FieldErrors errors) {
-        String path = "spec.ephemeralContainers";
-        for (JsonNode before : old.path("ephemeralContainers")) {
+    public static void ephemeralContainers(Field pod, JsonNode old) {
+        Field containers = pod.at("spec").at("ephemeralContainers");
+        for (JsonNode before : old.path("spec").path("ephemeralContainers")) {
             String name = Trees.text(before, "name");
-            JsonNode now = Checks.named(spec.path("ephemeralContainers"), name);
+            String which = "existing ephemeral containers \"" + name + "\"";
+            JsonNode now = PodLists.named(containers.value(), name);
             if (now.isMissingNode()) {
-                errors.forbidden(
-                        path,
-                        "existing ephemeral containers \"" + name + "\" may not be removed\n");
+                containers.forbidden(which + " may not be removed\n");
             } else if (!Semantic.equal("core.v1.EphemeralContainer", before, now)) {
-                errors.forbidden(
-                        path,
-                        "existing ephemeral containers \""
-                                + name
-                                + "\" may not be changed\n"
-                                + InternalForm.diff("EphemeralContainer", before, now));
+                String diff = InternalForm.diff("EphemeralContainer", before, now);
+                containers.forbidden(which + " may not be changed\n" + diff);
             }
         }
     }
 
     /** Only requests and limits of cpu and memory can change, and none can be removed. */
-    public static void resize(ObjectNode pod, ObjectNode old, FieldErrors errors) {
-        JsonNode spec = pod.path("spec");
+    public static void resize(Field pod, JsonNode old) {
+        Field spec = pod.at("spec");
         JsonNode before = old.path("spec");
-        String qos = Trees.text(old, "status", "qosClass");
+        String stored = Trees.text(old, "status", "qosClass");
+        String qos = PodQos.of(spec.value());
         // A stored class may come from an earlier rule, so the specs' own classes count too.
-        if (!qos.equals(PodQos.of(spec)) && !PodQos.of(before).equals(PodQos.of(spec))) {
-            errors.invalid("spec", qos, "Pod QOS Class may not change as a result of resizing");
+        if (!qos.equals(stored) && !qos.equals(PodQos.of(before))) {
+            spec.invalid(stored, "Pod QOS Class may not change as a result of resizing");
         }
         if (!supported(old.path("status"))) {
-            errors.forbidden("spec", "Pod running on node without support for resize");
+            spec.forbidden("Pod running on node without support for resize");
         }
-        Field field = new Field(spec, "spec", errors);
-        podLevel(field, before.path("resources"));
+        podLevel(spec, before.path("resources"));
         boolean same = true;
         for (String list : LISTS) {
-            same &= sameContainers(spec.path(list), before.path(list), "spec." + list, errors);
+            same &= sameContainers(list, spec.at(list), before.path(list));
         }
         if (same) {
-            containers(field, before);
+            containers(spec, before);
         }
     }
 
@@ -79,28 +73,23 @@ public final class PodPartRules {
 
     private static void containers(Field spec, JsonNode old) {
         for (String list : LISTS.reversed()) {
-            int i = 0;
-            for (Field container : spec.at(list).items()) {
-                removed(
-                        container.at("resources"),
-                        old.path(list).path(i++).path("resources"),
-                        "resource ");
+            for (int i = 0; i < old.path(list).size(); i++) {
+                Field resources = spec.at(list).item(i).at("resources");
+                removed(resources, old.path(list).path(i).path("resources"), "resource ");
             }
         }
-        int i = 0;
-        for (JsonNode container : spec.value().path("containers")) {
-            if (!onlyResized(container, old.path("containers").path(i++))) {
+        for (int i = 0; i < old.path("containers").size(); i++) {
+            if (!onlyResized(spec.at("containers").item(i), old.path("containers").path(i))) {
                 spec.forbidden(ONLY_RESIZABLE);
             }
         }
-        int j = 0;
-        for (Field container : spec.at("initContainers").items()) {
-            initContainer(container, old.path("initContainers").path(j++));
+        for (int i = 0; i < old.path("initContainers").size(); i++) {
+            initContainer(spec.at("initContainers").item(i), old.path("initContainers").path(i));
         }
     }
 
     private static void initContainer(Field container, JsonNode old) {
-        if (!onlyResized(container.value(), old)) {
+        if (!onlyResized(container, old)) {
             container.forbidden(
                     "only cpu and memory resources for init or sidecar containers are mutable");
         }
@@ -130,19 +119,16 @@ public final class PodPartRules {
         return true;
     }
 
-    private static boolean sameContainers(
-            JsonNode now, JsonNode before, String path, FieldErrors errors) {
-        String kind = path.substring("spec.".length());
+    private static boolean sameContainers(String kind, Field now, JsonNode before) {
         if (now.size() != before.size()) {
-            errors.forbidden(path, kind + " may not be added or removed on resize");
+            now.forbidden(kind + " may not be added or removed on resize");
             return false;
         }
         boolean same = true;
         for (int i = 0; i < now.size(); i++) {
-            if (!now.path(i).path("name").equals(before.path(i).path("name"))) {
-                errors.forbidden(
-                        path + "[" + i + "].name",
-                        kind + " may not be renamed or reordered on resize");
+            Field name = now.item(i).at("name");
+            if (!name.value().equals(before.path(i).path("name"))) {
+                name.forbidden(kind + " may not be renamed or reordered on resize");
                 same = false;
             }
         }
@@ -151,12 +137,9 @@ public final class PodPartRules {
 
     private static void removed(Field resources, JsonNode old, String what) {
         for (String kind : List.of("requests", "limits")) {
-            if (!resources
-                    .value()
-                    .path(kind)
-                    .propertyNames()
-                    .containsAll(old.path(kind).propertyNames())) {
-                resources.at(kind).forbidden(what + kind + " cannot be removed");
+            Field amounts = resources.at(kind);
+            if (!amounts.value().propertyNames().containsAll(old.path(kind).propertyNames())) {
+                amounts.forbidden(what + kind + " cannot be removed");
             }
         }
     }
@@ -165,11 +148,10 @@ public final class PodPartRules {
      * The subresource has already restored all other fields of the container. Upstream loses the
      * new claims before it compares, so it can't resize a container that has some.
      */
-    private static boolean onlyResized(JsonNode container, JsonNode old) {
-        return Semantic.equalIn("core.v1.Container", "resizePolicy", container, old)
-                && sameFixed(
-                        fixed(container.path("resources")).without("claims"),
-                        old.path("resources"));
+    private static boolean onlyResized(Field container, JsonNode old) {
+        JsonNode resources = fixed(container.at("resources").value()).without("claims");
+        return Semantic.equalIn("core.v1.Container", "resizePolicy", container.value(), old)
+                && sameFixed(resources, old.path("resources"));
     }
 
     private static boolean sameFixed(JsonNode resources, JsonNode old) {

@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.registry.pods;
 
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.validation.Field;
+import io.jarnetes.kubemodel.Trees;
 import tools.jackson.databind.JsonNode;
 
 /** Rules of pods that other kinds use, too. */
@@ -10,38 +11,38 @@ public final class PodParts {
     private PodParts() {}
 
     public static void tolerations(Field tolerations) {
-        tolerations(tolerations.value(), tolerations.path(), tolerations.errors());
-    }
-
-    public static void resources(Field resources) {
-        resources(resources.value(), resources.path(), resources.errors());
-    }
-
-    public static void containerResource(String name, Field amount) {
-        containerResource(name, amount.path(), amount.errors());
-    }
-
-    public static void resource(String name, Field amount) {
-        resource(name, amount.path(), amount.errors());
-    }
-
-    public static void tolerations(JsonNode tolerations, String path, FieldErrors errors) {
-        SchedulingRules.tolerations(tolerations, path, errors);
+        SchedulingRules.tolerations(tolerations);
     }
 
     /** Checks requests and limits. */
+    public static void resources(Field resources) {
+        ResourceRules.validate(resources);
+    }
+
+    /** Checks the name of a resource that a container can request. Errors go to its amount. */
+    public static void containerResource(String name, Field amount) {
+        ResourceRules.name(name, amount);
+    }
+
+    /** The same for any resource. */
+    public static void resource(String name, Field amount) {
+        amount.invalid(name, ResourceRules.anyName(name));
+    }
+
+    public static void tolerations(JsonNode tolerations, String path, FieldErrors errors) {
+        tolerations(new Field(tolerations, path, errors));
+    }
+
     public static void resources(JsonNode resources, String path, FieldErrors errors) {
-        ResourceRules.validate(resources, path, errors);
+        resources(new Field(resources, path, errors));
     }
 
-    /** Checks the name of a resource that a container can request. */
     public static void containerResource(String name, String path, FieldErrors errors) {
-        ResourceRules.name(name, path, errors);
+        containerResource(name, new Field(Trees.object(), path, errors));
     }
 
-    /** Checks the name of any resource. */
     public static void resource(String name, String path, FieldErrors errors) {
-        ResourceRules.anyName(name, path, errors);
+        resource(name, new Field(Trees.object(), path, errors));
     }
 
     /** Whether limits of this resource may exceed the requests. */

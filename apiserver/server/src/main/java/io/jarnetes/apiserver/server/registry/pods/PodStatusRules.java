@@ -1,13 +1,11 @@
 package io.jarnetes.apiserver.server.registry.pods;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.validation.AddressRules;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** The rules for the status that a kubelet reports for a pod. */
 final class PodStatusRules {
@@ -18,10 +16,9 @@ final class PodStatusRules {
     private PodStatusRules() {}
 
     /** Checks a pod's new status against the old one. */
-    static void validate(ObjectNode pod, ObjectNode old, FieldErrors errors) {
-        Field whole = Field.of(pod, errors);
-        PodAnnotations.validateUpdate(whole, old);
-        Field status = whole.at("status");
+    static void validate(Field pod, JsonNode old) {
+        PodAnnotations.validateUpdate(pod, old);
+        Field status = pod.at("status");
         for (Field condition : status.at("conditions").items()) {
             generation(condition);
             Field type = condition.at("type");
@@ -33,21 +30,19 @@ final class PodStatusRules {
         generation(status);
         status.at("qosClass").unchanged(old.path("status").path("qosClass"));
         ContainerStatusRules.transitions(status, old);
-        PodClaims.ofStatus(status, pod.path("spec"));
+        PodClaims.ofStatus(status, pod.at("spec").value());
         addresses(status.at("podIPs"), "PodIP", old.path("status").path("podIPs"));
         Field hosts = status.at("hostIPs");
-        if (!hosts.empty()) {
-            Field first = hosts.items().getFirst().at("ip");
-            if (!first.text().equals(status.at("hostIP").text())) {
-                first.invalid("must be equal to `hostIP`");
-            }
+        Field first = hosts.item(0).at("ip");
+        if (!hosts.empty() && !first.text().equals(status.at("hostIP").text())) {
+            first.invalid("must be equal to `hostIP`");
         }
         addresses(hosts, "HostIP", old.path("status").path("hostIPs"));
-        ContainerStatusRules.validate(status, pod.path("spec"));
+        ContainerStatusRules.validate(status, pod.at("spec").value());
     }
 
     private static void generation(Field owner) {
-        if (owner.value().path("observedGeneration").asLong(0) < 0) {
+        if (owner.at("observedGeneration").number() < 0) {
             owner.at("observedGeneration").invalid("must be a non-negative integer");
         }
     }

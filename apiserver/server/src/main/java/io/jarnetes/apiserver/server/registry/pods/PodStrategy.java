@@ -4,6 +4,7 @@ import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.validation.AddressWarnings;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayDeque;
@@ -96,7 +97,7 @@ public final class PodStrategy implements Strategy {
 
     @Override
     public void validateStatusUpdate(ObjectNode pod, ObjectNode old, FieldErrors errors) {
-        PodStatusRules.validate(pod, old, errors);
+        PodStatusRules.validate(Field.of(pod, errors), old);
     }
 
     @Override

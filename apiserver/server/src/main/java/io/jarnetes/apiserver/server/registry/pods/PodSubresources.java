@@ -7,6 +7,7 @@ import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Store;
 import io.jarnetes.apiserver.server.registry.generic.GenericStore;
 import io.jarnetes.apiserver.server.registry.generic.StatusStore;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
 import io.jarnetes.apiserver.server.registry.validation.NameRule;
 import io.jarnetes.apiserver.server.tree.Meta;
@@ -48,7 +49,7 @@ public final class PodSubresources {
     private void validateEphemeralContainers(ObjectNode pod, ObjectNode old, FieldErrors errors) {
         MetaValidation.prefix(pod, NameRule.SUBDOMAIN, errors);
         rules.validatePod(pod, errors);
-        PodPartRules.ephemeralContainers(pod.path("spec"), old.path("spec"), errors);
+        PodPartRules.ephemeralContainers(Field.of(pod, errors), old);
     }
 
     public Store resize() {
@@ -72,7 +73,7 @@ public final class PodSubresources {
         // UpdateRules.onlyNewErrors passes the stored Pod as both arguments, and excuses the errors
         // that it finds then. The errors of a resize must not be among them.
         if (pod != old) {
-            PodPartRules.resize(pod, old, errors);
+            PodPartRules.resize(Field.of(pod, errors), old);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.registry.pods;
 
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,79 +11,53 @@ import tools.jackson.databind.JsonNode;
 /** Warnings about ports of a pod's containers that conflict. */
 final class PortWarnings {
 
-    private record Place(JsonNode port, String path) {
-        String hostIp() {
-            return port.path("hostIP").asString("");
-        }
-
-        long hostPort() {
-            return port.path("hostPort").asLong(0);
-        }
-    }
-
-    private final List<String> warnings = new ArrayList<>();
-    private final Map<String, List<Place>> byNumber = new HashMap<>();
-    private final Map<String, String> byName = new HashMap<>();
+    private final Map<String, List<Field>> byNumber = new HashMap<>();
+    private final Map<String, Field> byName = new HashMap<>();
+    private int conflicts;
 
     /** Checks the ports of all containers, init containers first. */
-    List<String> of(JsonNode spec, String path) {
-        List<Place> ports = new ArrayList<>();
-        for (String list : List.of("initContainers", "containers")) {
-            for (int i = 0; i < spec.path(list).size(); i++) {
-                JsonNode own = spec.path(list).path(i).path("ports");
-                for (int j = 0; j < own.size(); j++) {
-                    String at = path + "." + list + "[" + i + "].ports[" + j + "]";
-                    ports.add(new Place(own.path(j), at));
-                }
-            }
-        }
+    void warn(Field spec) {
+        List<Field> ports = new ArrayList<>();
+        PodLists.regularContainers(spec).forEach(each -> ports.addAll(each.at("ports").items()));
         ports.forEach(this::number);
         ports.forEach(this::name);
-        return warnings;
     }
 
-    private void number(Place place) {
-        String key =
-                place.port.path("containerPort").asLong(0)
-                        + "/"
-                        + place.port.path("protocol").asString("");
-        List<Place> others = byNumber.computeIfAbsent(key, each -> new ArrayList<>());
-        for (Place other : others) {
-            if (warnings.size() >= PodWarnings.MAX_CONFLICTS) {
-                return;
-            }
-            String how = conflict(place, other);
+    private void number(Field port) {
+        String key = port.at("containerPort").number() + "/" + port.at("protocol").text();
+        List<Field> others = byNumber.computeIfAbsent(key, each -> new ArrayList<>());
+        for (int i = 0; i < others.size() && conflicts < PodWarnings.MAX_CONFLICTS; i++) {
+            String how = conflict(port.value(), others.get(i).value());
             if (!how.isEmpty()) {
-                warnings.add(place.path + ": " + how + " port definition with " + other.path);
+                port.warn(how + " port definition with " + others.get(i).path());
+                conflicts++;
             }
         }
-        others.add(place);
+        others.add(port);
     }
 
-    private static String conflict(Place place, Place other) {
-        boolean samePort = place.hostPort() == other.hostPort();
-        if (samePort && place.hostIp().equals(other.hostIp())) {
+    private static String conflict(JsonNode port, JsonNode other) {
+        long number = port.path("hostPort").asLong(0);
+        long otherNumber = other.path("hostPort").asLong(0);
+        String ip = port.path("hostIP").asString("");
+        String otherIp = other.path("hostIP").asString("");
+        if (number == otherNumber && ip.equals(otherIp)) {
             return "duplicate";
         }
-        if (place.hostPort() == 0 || other.hostPort() == 0) {
+        if (number == 0 || otherNumber == 0) {
             return "overlapping";
         }
-        boolean oneAnywhere = place.hostIp().isEmpty() != other.hostIp().isEmpty();
-        return samePort && oneAnywhere ? "dangerously ambiguous" : "";
+        boolean oneAnywhere = ip.isEmpty() != otherIp.isEmpty();
+        return number == otherNumber && oneAnywhere ? "dangerously ambiguous" : "";
     }
 
-    private void name(Place place) {
-        String name = place.port.path("name").asString("");
-        String other = name.isEmpty() ? null : byName.putIfAbsent(name, place.path);
+    private void name(Field port) {
+        String name = port.at("name").text();
+        Field other = name.isEmpty() ? null : byName.putIfAbsent(name, port);
         if (other != null) {
-            warnings.add(
-                    place.path
-                            + ": duplicate port name "
-                            + GoQuote.of(name)
-                            + " with "
-                            + other
-                            + ", services and probes that select ports by name will use "
-                            + other);
+            port.warn(
+                    "duplicate port name %s with %s, services and probes that select ports by name will use %s"
+                            .formatted(GoQuote.of(name), other.path(), other.path()));
         }
     }
 }

@@ -1,10 +1,9 @@
 package io.jarnetes.apiserver.server.registry.pods;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
-import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.apiserver.server.registry.validation.Field;
+import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.List;
 import java.util.regex.Pattern;
-import tools.jackson.databind.JsonNode;
 
 /** Probes and lifecycle hooks. */
 final class ProbeRules {
@@ -12,6 +11,10 @@ final class ProbeRules {
     private static final List<String> SCHEMES = List.of("HTTP", "HTTPS");
     private static final List<String> PROBES =
             List.of("livenessProbe", "readinessProbe", "startupProbe");
+    private static final List<String> PROBE_HANDLERS =
+            List.of("exec", "httpGet", "tcpSocket", "grpc");
+    private static final List<String> HOOK_HANDLERS =
+            List.of("exec", "httpGet", "tcpSocket", "sleep");
     private static final Pattern HEADER = Pattern.compile("[-A-Za-z0-9]+");
     private static final String INIT_ONLY =
             "may not be set for init containers without restartPolicy=Always";
@@ -31,112 +34,84 @@ final class ProbeRules {
     }
 
     /** Checks a container that keeps running. */
-    void validate(JsonNode container, String at, FieldErrors errors) {
-        JsonNode lifecycle = container.path("lifecycle");
+    void validate(Field container) {
         for (String hook : List.of("postStart", "preStop")) {
-            if (Trees.present(lifecycle, hook)) {
-                handler(
-                        lifecycle.path(hook),
-                        at + ".lifecycle." + hook,
-                        List.of("exec", "httpGet", "tcpSocket", "sleep"),
-                        errors);
-            }
+            container.at("lifecycle").at(hook).whenSet(each -> handler(each, HOOK_HANDLERS));
         }
-        for (String probe : PROBES) {
-            if (Trees.present(container, probe)) {
-                probe(container.path(probe), probe, at + "." + probe, errors);
-            }
-        }
+        container.setAmong(PROBES).forEach(kind -> probe(kind, container.at(kind)));
     }
 
     /** Refuses probes and hooks of an init container that ends by itself. */
-    static void forbid(JsonNode container, String at, FieldErrors errors) {
-        for (String field :
-                List.of("lifecycle", "livenessProbe", "readinessProbe", "startupProbe")) {
-            if (Trees.present(container, field)) {
-                errors.forbidden(at + "." + field, INIT_ONLY);
-            }
-        }
+    static void forbid(Field container) {
+        container.at("lifecycle").forbiddenIfSet(INIT_ONLY);
+        PROBES.forEach(probe -> container.at(probe).forbiddenIfSet(INIT_ONLY));
     }
 
-    private void probe(JsonNode probe, String kind, String at, FieldErrors errors) {
-        handler(probe, at, List.of("exec", "httpGet", "tcpSocket", "grpc"), errors);
-        COUNTS.forEach(field -> Checks.nonNegative(probe, at, field, errors));
-        JsonNode grace = probe.path("terminationGracePeriodSeconds");
-        if (grace.isNumber() && grace.asLong() <= 0) {
-            errors.invalid(at + ".terminationGracePeriodSeconds", grace, "must be greater than 0");
+    private void probe(String kind, Field probe) {
+        handler(probe, PROBE_HANDLERS);
+        COUNTS.forEach(count -> probe.at(count).nonNegative());
+        Field grace = probe.at("terminationGracePeriodSeconds");
+        if (grace.set() && grace.number() <= 0) {
+            grace.invalid("must be greater than 0");
         }
         if (kind.equals("readinessProbe")) {
-            if (grace.isNumber()) {
-                errors.invalid(
-                        at + ".terminationGracePeriodSeconds",
-                        grace,
-                        "must not be set for readinessProbes");
+            if (grace.set()) {
+                grace.invalid("must not be set for readinessProbes");
             }
-        } else if (probe.path("successThreshold").asLong(0) != 1) {
-            errors.invalid(
-                    at + ".successThreshold",
-                    probe.path("successThreshold").asLong(0),
-                    "must be 1");
+        } else if (probe.at("successThreshold").number() != 1) {
+            probe.at("successThreshold").invalidNumber("must be 1");
         }
     }
 
-    private void handler(JsonNode owner, String at, List<String> kinds, FieldErrors errors) {
-        int handlers = 0;
-        for (String kind : kinds) {
-            if (!Trees.present(owner, kind)) {
-                continue;
-            }
-            if (handlers++ > 0) {
-                errors.forbidden(at + "." + kind, "may not specify more than 1 handler type");
-            } else {
-                action(kind, owner.path(kind), at + "." + kind, errors);
-            }
+    private void handler(Field owner, List<String> kinds) {
+        List<String> given = owner.setAmong(kinds);
+        if (given.isEmpty()) {
+            owner.required("must specify a handler type");
+            return;
         }
-        if (handlers == 0) {
-            errors.required(at, "must specify a handler type");
+        Field action = owner.at(given.getFirst());
+        switch (given.getFirst()) {
+            case "exec" -> action.at("command").needed();
+            case "httpGet" -> httpGet(action);
+            case "sleep" -> sleep(action);
+            default -> port(action.at("port"));
         }
-    }
-
-    private void action(String kind, JsonNode action, String at, FieldErrors errors) {
-        switch (kind) {
-            case "exec" -> {
-                if (action.path("command").isEmpty()) {
-                    errors.required(at + ".command", "");
-                }
-            }
-            case "httpGet" -> httpGet(action, at, errors);
-            case "sleep" -> {
-                long seconds = action.path("seconds").asLong(0);
-                if (seconds < 0 || seconds > gracePeriodSeconds) {
-                    errors.invalid(
-                            at,
-                            seconds,
-                            "must be non-negative and less than terminationGracePeriodSeconds ("
-                                    + gracePeriodSeconds
-                                    + ")");
-                }
-            }
-            default -> Checks.port(action.path("port"), at + ".port", errors);
+        for (String kind : given.subList(1, given.size())) {
+            owner.at(kind).forbidden("may not specify more than 1 handler type");
         }
     }
 
-    private static void httpGet(JsonNode action, String at, FieldErrors errors) {
-        Checks.required(action, at, "path", errors);
-        Checks.port(action.path("port"), at + ".port", errors);
-        String scheme = Trees.text(action, "scheme");
-        if (!SCHEMES.contains(scheme)) {
-            errors.notSupported(at + ".scheme", scheme, SCHEMES);
+    private void sleep(Field action) {
+        long seconds = action.at("seconds").number();
+        if (seconds < 0 || seconds > gracePeriodSeconds) {
+            action.invalid(
+                    seconds,
+                    "must be non-negative and less than terminationGracePeriodSeconds (%s)"
+                            .formatted(gracePeriodSeconds));
         }
-        for (JsonNode header : action.path("httpHeaders")) {
-            String name = Trees.text(header, "name");
-            if (!HEADER.matcher(name).matches()) {
-                errors.invalid(
-                        at + ".httpHeaders",
-                        name,
+    }
+
+    private static void httpGet(Field action) {
+        action.at("path").needed();
+        port(action.at("port"));
+        action.at("scheme").is(SCHEMES);
+        Field headers = action.at("httpHeaders");
+        for (Field header : headers.items()) {
+            if (!HEADER.matcher(header.at("name").text()).matches()) {
+                headers.invalid(
+                        header.at("name").text(),
                         "a valid HTTP header must consist of alphanumeric characters or '-' (e.g."
                                 + " 'X-Header-Name', regex used for validation is '[-A-Za-z0-9]+')");
             }
+        }
+    }
+
+    /** A port by name or number. */
+    private static void port(Field port) {
+        if (port.value().isString()) {
+            port.follows(NameRules::portName);
+        } else {
+            port.port();
         }
     }
 }

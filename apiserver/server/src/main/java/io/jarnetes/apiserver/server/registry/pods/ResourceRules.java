@@ -1,15 +1,12 @@
 package io.jarnetes.apiserver.server.registry.pods;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.kubemodel.PodResources;
 import io.jarnetes.kubemodel.Quantity;
-import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.function.BiConsumer;
 import tools.jackson.databind.JsonNode;
 
 /** Requests and limits of a container. */
@@ -17,32 +14,17 @@ final class ResourceRules {
 
     private static final List<String> OF_CONTAINERS = List.of("cpu", "memory", "ephemeral-storage");
 
-    /**
-     * Names without a domain that resources can have. Containers can't request all of them; some
-     * are only for quotas.
-     */
-    private static final List<String> STANDARD =
+    /** Resources that quotas can name, besides {@link #OF_CONTAINERS} and {@link #COUNTS}. */
+    private static final List<String> OF_QUOTAS =
             List.of(
-                    "cpu",
-                    "memory",
-                    "ephemeral-storage",
                     "requests.cpu",
                     "requests.memory",
                     "requests.ephemeral-storage",
                     "limits.cpu",
                     "limits.memory",
                     "limits.ephemeral-storage",
-                    "pods",
-                    "resourcequotas",
-                    "services",
-                    "replicationcontrollers",
-                    "secrets",
-                    "configmaps",
-                    "persistentvolumeclaims",
                     "storage",
-                    "requests.storage",
-                    "services.nodeports",
-                    "services.loadbalancers");
+                    "requests.storage");
 
     /** Resources that are counted, so their amounts must be whole numbers. */
     static final Set<String> COUNTS =
@@ -61,45 +43,42 @@ final class ResourceRules {
 
     private ResourceRules() {}
 
-    /** Checks the name of a resource; {@code at} is its path in errors. */
-    @FunctionalInterface
-    private interface Naming {
-        void check(String name, String at, FieldErrors errors);
-    }
-
-    static void validate(JsonNode resources, String at, FieldErrors errors) {
-        validate(resources, at, ResourceRules::name, errors);
+    static void validate(Field resources) {
+        validate(resources, ResourceRules::name);
     }
 
     /** Checks the resources of a whole pod, which its containers share. */
-    static void ofPod(JsonNode spec, String path, FieldErrors errors) {
-        JsonNode resources = spec.path("resources");
-        String at = path + ".resources";
-        if (!resources.isObject()) {
+    static void ofPod(Field spec) {
+        Field resources = spec.at("resources");
+        if (!resources.set()) {
             return;
         }
-        if (Trees.text(spec.path("os"), "name").equals("windows")) {
-            errors.forbidden(at, "may not be set for a windows pod");
+        if (spec.at("os").at("name").text().equals("windows")) {
+            resources.forbidden("may not be set for a windows pod");
             return;
         }
-        if (Trees.present(resources, "claims")) {
-            errors.forbidden(at + ".claims", "claims may not be set for Resources at pod-level");
+        resources.at("claims").forbiddenIfSet("claims may not be set for Resources at pod-level");
+        validate(resources, ResourceRules::nameOfPod);
+        covers(resources, "requests", spec.value());
+        covers(resources, "limits", spec.value());
+        for (int i = 0; i < spec.at("containers").size(); i++) {
+            Field limits = spec.at("containers").item(i).at("resources").at("limits");
+            // Upstream's errors have a path that doesn't exist.
+            Field shown = resources.at("containers").item(i);
+            withinPodLimits(shown.holding(limits.value()), resources.at("limits"));
         }
-        validate(resources, at, ResourceRules::nameOfPod, errors);
-        shares(spec, at, errors);
     }
 
-    private static void nameOfPod(String name, String at, FieldErrors errors) {
-        FieldErrors complaints = new FieldErrors();
-        anyName(name, at, complaints);
-        complaints.all().forEach(errors::add);
+    private static void nameOfPod(String name, Field amount) {
+        List<String> complaints = anyName(name);
+        amount.invalid(name, complaints);
         if (complaints.isEmpty() && !isCompute(name) && !isHuge(name)) {
-            errors.notSupported(at, name, List.of("cpu", "hugepages-", "memory"));
+            amount.notSupported(name, List.of("cpu", "hugepages-", "memory"));
         }
     }
 
     /** The pod's amounts must cover those of its containers; of the limits only huge pages. */
-    private static void covers(JsonNode spec, Field resources, String kind) {
+    private static void covers(Field resources, String kind, JsonNode spec) {
         PodResources.ofContainers(spec, kind)
                 .forEach((name, sum) -> {
                     Field whole = resources.at(kind).key(name);
@@ -107,68 +86,50 @@ final class ResourceRules {
                             && whole.quantity() instanceof Quantity amount
                             && sum.compareTo(amount) > 0) {
                         whole.invalid(
-                                "must be greater than or equal to aggregate container "
-                                        + kind
-                                        + " of "
-                                        + sum);
+                                "must be greater than or equal to aggregate container %s of %s"
+                                        .formatted(kind, sum));
                     }
                 });
     }
 
-    private static void shares(JsonNode spec, String at, FieldErrors errors) {
-        JsonNode resources = spec.path("resources");
-        covers(spec, new Field(resources, at, errors), "requests");
-        covers(spec, new Field(resources, at, errors), "limits");
-        for (int i = 0; i < spec.path("containers").size(); i++) {
-            JsonNode limits = spec.path("containers").path(i).path("resources").path("limits");
-            for (Map.Entry<String, JsonNode> each : limits.properties()) {
-                JsonNode common = resources.path("limits").path(each.getKey());
-                Quantity most = common.isMissingNode() ? null : parse(common);
-                Quantity limit = parse(each.getValue());
-                if (most != null && limit != null && limit.compareTo(most) > 0) {
-                    errors.invalid(
-                            at + ".containers[" + i + "][" + each.getKey() + "].limits",
-                            limit.toString(),
-                            "must be less than or equal to pod limits of " + most);
-                }
+    private static void withinPodLimits(Field limits, Field ofPod) {
+        for (String name : limits.value().propertyNames()) {
+            if (ofPod.key(name).quantity() instanceof Quantity most
+                    && limits.key(name).quantity() instanceof Quantity limit
+                    && limit.compareTo(most) > 0) {
+                String why = "must be less than or equal to pod limits of " + most;
+                limits.key(name).at("limits").invalid(limit.toString(), why);
             }
         }
     }
 
-    private static void validate(JsonNode resources, String at, Naming naming, FieldErrors errors) {
-        JsonNode limits = resources.path("limits");
+    /**
+     * @param naming checks the name of a resource, and reports errors at its amount
+     */
+    private static void validate(Field resources, BiConsumer<String, Field> naming) {
         boolean huge = false;
         boolean compute = false;
-        for (Map.Entry<String, JsonNode> each : limits.properties()) {
-            quantity(each.getKey(), each.getValue(), at + ".limits", naming, errors);
-            huge |= isHuge(each.getKey());
-            compute |= isCompute(each.getKey());
-        }
-        for (Map.Entry<String, JsonNode> each : resources.path("requests").properties()) {
-            String name = each.getKey();
-            Quantity request = quantity(name, each.getValue(), at + ".requests", naming, errors);
-            withinLimit(name, request, limits, at, errors);
-            huge |= isHuge(name);
-            compute |= isCompute(name);
+        for (String kind : List.of("limits", "requests")) {
+            for (String name : resources.at(kind).value().propertyNames()) {
+                Field amount = resources.at(kind).key(name);
+                naming.accept(name, amount);
+                amount(name, amount);
+                if (isHuge(name)
+                        && amount.quantity() instanceof Quantity size
+                        && !fillsPages(name, size)) {
+                    amount.invalid(
+                            size.toString(), size + " is not positive integer multiple of " + name);
+                }
+                if (kind.equals("requests") && amount.quantity() instanceof Quantity request) {
+                    withinLimit(name, request, resources);
+                }
+                huge |= isHuge(name);
+                compute |= isCompute(name);
+            }
         }
         if (huge && !compute) {
-            errors.forbidden(at, "HugePages require cpu or memory");
+            resources.forbidden("HugePages require cpu or memory");
         }
-    }
-
-    private static @Nullable Quantity quantity(
-            String name, JsonNode value, String list, Naming naming, FieldErrors errors) {
-        String at = list + "[" + name + "]";
-        naming.check(name, at, errors);
-        amount(name, new Field(value, at, errors));
-        Quantity quantity = parse(value);
-        if (quantity != null && isHuge(name) && !fillsPages(name, quantity)) {
-            errors.invalid(
-                    at,
-                    quantity.toString(),
-                    quantity + " is not positive integer multiple of " + name);
-        }
-        return quantity;
     }
 
     static void amount(String resource, Field amount) {
@@ -177,12 +138,12 @@ final class ResourceRules {
             return;
         }
         if (quantity.compareTo(Quantity.ZERO) < 0) {
-            amount.errors().invalid(amount.path(), quantity.toString(), Field.NEGATIVE);
+            amount.invalid(quantity.toString(), Field.NEGATIVE);
         }
         if (!quantity.isWhole()
                 && quantity.milliValue() % MILLI != 0
                 && (COUNTS.contains(resource) || isExtended(resource))) {
-            amount.errors().invalid(amount.path(), quantity.toString(), "must be an integer");
+            amount.invalid(quantity.toString(), "must be an integer");
         }
     }
 
@@ -197,68 +158,44 @@ final class ResourceRules {
         }
     }
 
-    private static @Nullable Quantity parse(JsonNode value) {
-        try {
-            return Quantity.parse(value.asString(""));
-        } catch (NumberFormatException e) {
-            // The decoder has already refused it.
-            return null;
-        }
-    }
-
-    static void anyName(String name, String at, FieldErrors errors) {
+    /** The errors in the name of a resource of any kind. */
+    static List<String> anyName(String name) {
         List<String> complaints = NameRules.qualifiedName(name);
-        errors.invalid(at, name, complaints);
-        boolean bare = !name.contains("/");
-        if (complaints.isEmpty()
-                && bare
-                && !STANDARD.contains(name)
-                && !isHuge(name)
-                && !name.startsWith("requests.hugepages-")) {
-            errors.invalid(at, name, "must be a standard resource type or fully qualified");
-        }
+        boolean known =
+                name.contains("/")
+                        || OF_CONTAINERS.contains(name)
+                        || OF_QUOTAS.contains(name)
+                        || COUNTS.contains(name)
+                        || isHuge(name)
+                        || name.startsWith("requests.hugepages-");
+        return known || !complaints.isEmpty()
+                ? complaints
+                : List.of("must be a standard resource type or fully qualified");
     }
 
-    static void name(String name, String at, FieldErrors errors) {
-        anyName(name, at, errors);
+    static void name(String name, Field amount) {
+        amount.invalid(name, anyName(name));
         if (!name.contains("/")) {
             if (!OF_CONTAINERS.contains(name) && !isHuge(name)) {
-                errors.invalid(at, name, "must be a standard resource for containers");
+                amount.invalid(name, "must be a standard resource for containers");
             }
         } else if (PodResources.extended(name) && !isExtended(name)) {
-            errors.invalid(at, name, "doesn't follow extended resource name standard");
+            amount.invalid(name, "doesn't follow extended resource name standard");
         }
     }
 
-    private static void withinLimit(
-            String name,
-            @Nullable Quantity request,
-            JsonNode limits,
-            String at,
-            FieldErrors errors) {
-        boolean overcommit = overcommits(name);
-        Quantity limit = limits.has(name) ? parse(limits.path(name)) : null;
-        if (request == null) {
-            return;
-        }
+    private static void withinLimit(String name, Quantity request, Field resources) {
+        Field limits = resources.at("limits");
+        Quantity limit = limits.key(name).quantity();
+        boolean exact = !overcommits(name);
         if (limit == null) {
-            if (!overcommit) {
-                errors.required(
-                        at + ".limits", "Limit must be set for non overcommitable resources");
+            if (exact) {
+                limits.required("Limit must be set for non overcommitable resources");
             }
-            return;
-        }
-        int order = request.compareTo(limit);
-        if (order != 0 && !overcommit) {
-            errors.invalid(
-                    at + ".requests",
-                    request.toString(),
-                    "must be equal to " + name + " limit of " + limit);
-        } else if (order > 0) {
-            errors.invalid(
-                    at + ".requests",
-                    request.toString(),
-                    "must be less than or equal to " + name + " limit of " + limit);
+        } else if (exact ? request.compareTo(limit) != 0 : request.compareTo(limit) > 0) {
+            String relation = exact ? "equal to" : "less than or equal to";
+            String why = "must be %s %s limit of %s".formatted(relation, name, limit);
+            resources.at("requests").invalid(request.toString(), why);
         }
     }
 

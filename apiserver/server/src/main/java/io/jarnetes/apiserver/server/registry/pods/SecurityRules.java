@@ -1,16 +1,12 @@
 package io.jarnetes.apiserver.server.registry.pods;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.validation.Field;
-import io.jarnetes.apiserver.server.registry.validation.InternalForm;
 import io.jarnetes.apiserver.server.registry.validation.PathRules;
-import io.jarnetes.kubemodel.Trees;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import tools.jackson.databind.JsonNode;
 
 /** Security contexts of pods and containers. */
 final class SecurityRules {
@@ -42,57 +38,50 @@ final class SecurityRules {
 
     private SecurityRules() {}
 
-    static void pod(JsonNode spec, String at, FieldErrors errors) {
-        JsonNode context = spec.path("securityContext");
-        if (!context.isObject()) {
+    static void pod(Field spec) {
+        Field context = spec.at("securityContext");
+        if (!context.set()) {
             return;
         }
-        Field field = new Field(context, at, errors);
-        Checks.id(context, at, "fsGroup", errors);
-        Checks.id(context, at, "runAsUser", errors);
-        Checks.id(context, at, "runAsGroup", errors);
-        int i = 0;
-        for (JsonNode group : context.path("supplementalGroups")) {
-            Checks.id(group, at + ".supplementalGroups[" + i++ + "]", errors);
+        id(context.at("fsGroup"));
+        id(context.at("runAsUser"));
+        id(context.at("runAsGroup"));
+        context.at("supplementalGroups").items().forEach(SecurityRules::id);
+        if (spec.at("shareProcessNamespace").flag() && spec.at("hostPID").flag()) {
+            context.at("shareProcessNamespace")
+                    .invalid(true, "ShareProcessNamespace and HostPID cannot both be enabled");
         }
-        if (spec.path("shareProcessNamespace").asBoolean(false)
-                && spec.path("hostPID").asBoolean(false)) {
-            errors.invalid(
-                    at + ".shareProcessNamespace",
-                    true,
-                    "ShareProcessNamespace and HostPID cannot both be enabled");
-        }
-        sysctls(spec, context.path("sysctls"), at + ".sysctls", errors);
-        Checks.supported(context, at, "fsGroupChangePolicy", FS_GROUP_POLICIES, errors);
-        seccomp(field.at("seccompProfile"));
-        WindowsOptions.validate(field.at("windowsOptions"));
-        appArmor(field.at("appArmorProfile"));
-        Checks.supported(context, at, "supplementalGroupsPolicy", GROUP_POLICIES, errors);
-        Checks.supported(context, at, "seLinuxChangePolicy", SE_LINUX_POLICIES, errors);
+        sysctls(context.at("sysctls"), spec);
+        context.at("fsGroupChangePolicy").supported(FS_GROUP_POLICIES);
+        seccomp(context.at("seccompProfile"));
+        WindowsOptions.validate(context.at("windowsOptions"));
+        appArmor(context.at("appArmorProfile"));
+        context.at("supplementalGroupsPolicy").supported(GROUP_POLICIES);
+        context.at("seLinuxChangePolicy").supported(SE_LINUX_POLICIES);
     }
 
-    private static void sysctls(JsonNode spec, JsonNode list, String path, FieldErrors errors) {
+    /** The numeric ID of a user or group. */
+    static void id(Field id) {
+        id.between(0, Integer.MAX_VALUE);
+    }
+
+    private static void sysctls(Field sysctls, Field spec) {
         Set<String> names = new HashSet<>();
-        int i = 0;
-        for (JsonNode each : list) {
-            String at = path + "[" + i++ + "].name";
-            String name = Trees.text(each, "name");
-            if (name.isEmpty()) {
-                errors.required(at, "");
-            } else if (name.length() > SYSCTL_LENGTH || !SYSCTL_PATTERN.matcher(name).matches()) {
-                errors.invalid(
-                        at,
-                        name,
-                        "must have at most "
-                                + SYSCTL_LENGTH
-                                + " characters and match regex "
-                                + SYSCTL);
-            } else if (!names.add(name)) {
-                errors.duplicate(at, name);
+        for (Field sysctl : sysctls.items()) {
+            Field name = sysctl.at("name");
+            String text = name.text();
+            if (name.empty()) {
+                name.required("");
+            } else if (text.length() > SYSCTL_LENGTH || !SYSCTL_PATTERN.matcher(text).matches()) {
+                name.invalid(
+                        "must have at most %s characters and match regex %s"
+                                .formatted(SYSCTL_LENGTH, SYSCTL));
+            } else {
+                name.unique(names);
             }
-            NAMESPACED.forEach((host, sysctls) -> {
-                if (Trees.flag(spec, host) && sysctls.matcher(name).matches()) {
-                    errors.invalid(at, name, "may not be specified when '" + host + "' is true");
+            NAMESPACED.forEach((host, pattern) -> {
+                if (spec.at(host).flag() && pattern.matcher(text).matches()) {
+                    name.invalid("may not be specified when '" + host + "' is true");
                 }
             });
         }
@@ -136,43 +125,34 @@ final class SecurityRules {
         return type.text().equals("Localhost");
     }
 
-    static void container(JsonNode context, boolean hostUsers, String at, FieldErrors errors) {
-        if (!context.isObject()) {
+    static void container(Field context, boolean hostUsers) {
+        if (!context.set()) {
             return;
         }
-        Field field = new Field(context, at, errors);
-        Checks.id(context, at, "runAsUser", errors);
-        Checks.id(context, at, "runAsGroup", errors);
-        procMount(context, hostUsers, at, errors);
-        seccomp(field.at("seccompProfile"));
-        JsonNode escalation = context.path("allowPrivilegeEscalation");
-        if (escalation.isBoolean() && !escalation.asBoolean()) {
-            if (context.path("privileged").asBoolean(false)) {
-                errors.invalid(
-                        at,
-                        InternalForm.of("SecurityContext", context),
-                        "cannot set `allowPrivilegeEscalation` to false and `privileged` to true");
-            }
-            for (JsonNode capability : context.path("capabilities").path("add")) {
-                if (capability.asString("").equals("CAP_SYS_ADMIN")) {
-                    errors.invalid(
-                            at,
-                            InternalForm.of("SecurityContext", context),
-                            "cannot set `allowPrivilegeEscalation` to false and `capabilities.Add`"
-                                    + " CAP_SYS_ADMIN");
-                }
-            }
+        id(context.at("runAsUser"));
+        id(context.at("runAsGroup"));
+        Field procMount = context.at("procMount");
+        procMount.supported(List.of("Default", "Unmasked"));
+        if (hostUsers && procMount.text().equals("Unmasked")) {
+            procMount.invalid("`hostUsers` must be false to use `Unmasked`");
         }
-        WindowsOptions.validate(field.at("windowsOptions"));
-        appArmor(field.at("appArmorProfile"));
+        seccomp(context.at("seccompProfile"));
+        if (context.at("allowPrivilegeEscalation").turnedOff()) {
+            noEscalation(context);
+        }
+        WindowsOptions.validate(context.at("windowsOptions"));
+        appArmor(context.at("appArmorProfile"));
     }
 
-    private static void procMount(
-            JsonNode context, boolean hostUsers, String at, FieldErrors errors) {
-        Checks.supported(context, at, "procMount", List.of("Default", "Unmasked"), errors);
-        if (hostUsers && Trees.text(context, "procMount").equals("Unmasked")) {
-            errors.invalid(
-                    at + ".procMount", "Unmasked", "`hostUsers` must be false to use `Unmasked`");
+    private static void noEscalation(Field context) {
+        String refusal = "cannot set `allowPrivilegeEscalation` to false and ";
+        if (context.at("privileged").flag()) {
+            context.invalidAs("SecurityContext", refusal + "`privileged` to true");
+        }
+        for (String capability : context.at("capabilities").at("add").texts()) {
+            if (capability.equals("CAP_SYS_ADMIN")) {
+                context.invalidAs("SecurityContext", refusal + "`capabilities.Add` CAP_SYS_ADMIN");
+            }
         }
     }
 }

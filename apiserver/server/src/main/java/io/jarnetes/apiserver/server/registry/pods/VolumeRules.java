@@ -72,53 +72,43 @@ final class VolumeRules {
      *
      * @param pod the name of the pod; null for a template
      */
-    VolumeRules(JsonNode volumes, @Nullable String pod, String path, FieldErrors errors) {
+    VolumeRules(Field volumes, @Nullable String pod) {
         this.pod = pod;
-        Set<String> ownClaims = ownClaims(volumes);
-        for (int i = 0; i < volumes.size(); i++) {
-            JsonNode volume = volumes.path(i);
-            String at = path + "[" + i + "]";
-            FieldErrors own = new FieldErrors();
-            source(volume, at, own);
-            String name = Trees.text(volume, "name");
-            if (name.isEmpty()) {
-                own.required(at + ".name", "");
-            } else {
-                own.invalid(at + ".name", name, NameRules.dns1123Label(name));
-            }
-            if (usable.containsKey(name)) {
-                own.duplicate(at + ".name", name);
-            }
-            if (own.isEmpty()) {
-                usable.put(name, volume);
-            }
-            own.all().forEach(errors::add);
-            String claim = Trees.text(volume, "persistentVolumeClaim", "claimName");
-            if (ownClaims.contains(claim)) {
-                errors.invalid(
-                        at + ".persistentVolumeClaim.claimName",
-                        claim,
-                        "must not reference a PVC that gets created for an ephemeral volume");
+        Set<String> ownClaims = ownClaims(volumes.value());
+        for (Field volume : volumes.items()) {
+            check(volume);
+            Field claim = volume.at("persistentVolumeClaim").at("claimName");
+            if (ownClaims.contains(claim.text())) {
+                claim.invalid("must not reference a PVC that gets created for an ephemeral volume");
             }
         }
     }
 
-    private void source(JsonNode volume, String at, FieldErrors errors) {
-        int types = 0;
-        for (String type : TYPES) {
-            if (!Trees.present(volume, type)) {
-                continue;
-            }
-            if (types++ > 0) {
-                errors.forbidden(
-                        at + "." + SHOWN.getOrDefault(type, type),
-                        "may not specify more than 1 volume type");
-            } else {
-                type(type, new Field(volume, at, errors));
-            }
+    private void check(Field volume) {
+        FieldErrors found = new FieldErrors();
+        Field apart = new Field(volume.value(), volume.path(), found);
+        Field name = apart.at("name");
+        source(apart);
+        name.needed(NameRules::dns1123Label);
+        if (usable.containsKey(name.text())) {
+            name.duplicate();
         }
-        if (types == 0) {
-            errors.required(at, "must specify a volume type");
+        if (found.isEmpty()) {
+            usable.put(name.text(), volume.value());
+        }
+        found.all().forEach(volume.errors()::add);
+    }
+
+    private void source(Field volume) {
+        List<String> types = volume.setAmong(TYPES);
+        if (types.isEmpty()) {
+            volume.required("must specify a volume type");
+            return;
+        }
+        type(types.getFirst(), volume);
+        for (String type : types.subList(1, types.size())) {
+            volume.at(SHOWN.getOrDefault(type, type))
+                    .forbidden("may not specify more than 1 volume type");
         }
     }
 
@@ -126,8 +116,10 @@ final class VolumeRules {
         Field source = volume.at(type);
         switch (type) {
             case "emptyDir" -> sizeLimit(source.at("sizeLimit"));
-            case "secret", "configMap", "downwardAPI", "projected" ->
-                    FileVolumes.validate(type, source.value(), source.path(), source.errors());
+            case "secret" -> FileVolumes.keyed(source, "secretName");
+            case "configMap" -> FileVolumes.keyed(source, "name");
+            case "downwardAPI" -> FileVolumes.downward(source);
+            case "projected" -> FileVolumes.projected(source);
             case "persistentVolumeClaim" -> source.at("claimName").needed();
             case "gitRepo" -> {
                 source.at("repository").needed();
@@ -176,117 +168,94 @@ final class VolumeRules {
         return names;
     }
 
-    void mounts(JsonNode container, String path, FieldErrors errors) {
-        JsonNode mounts = container.path("volumeMounts");
+    void mounts(Field container) {
+        Field mounts = container.at("volumeMounts");
+        Field devices = container.at("volumeDevices");
         Set<String> paths = new HashSet<>();
-        for (int i = 0; i < mounts.size(); i++) {
-            JsonNode mount = mounts.path(i);
-            String at = path + "[" + i + "]";
-            String name = Trees.text(mount, "name");
-            String mountPath = Trees.text(mount, "mountPath");
-            Checks.required(mount, at, "name", errors);
-            if (!usable.containsKey(name)) {
-                errors.notFound(at + ".name", name);
+        for (Field mount : mounts.items()) {
+            Field name = mount.at("name");
+            Field path = mount.at("mountPath");
+            name.needed();
+            if (!usable.containsKey(name.text())) {
+                name.notFound();
             }
-            Checks.required(mount, at, "mountPath", errors);
-            if (!paths.add(mountPath)) {
-                errors.invalid(at + ".mountPath", mountPath, "must be unique");
+            path.needed();
+            if (!paths.add(path.text())) {
+                path.invalidText("must be unique");
             }
-            if (has(container.path("volumeDevices"), "name", name)) {
-                errors.invalid(at + ".name", name, "must not already exist in volumeDevices");
+            notIn(devices, "name", name, "must not already exist in volumeDevices");
+            notIn(devices, "devicePath", path, "must not already exist as a path in volumeDevices");
+            // Most of upstream's errors from here on name the list, not its item.
+            Field unindexed = mounts.holding(mount.value());
+            unindexed.at("subPath").unlessEmpty(PathRules::descending);
+            if (!mount.at("subPath").empty() && !mount.at("subPathExpr").empty()) {
+                mount.at("subPathExpr").invalid("subPathExpr and subPath are mutually exclusive");
             }
-            if (has(container.path("volumeDevices"), "devicePath", mountPath)) {
-                errors.invalid(
-                        at + ".mountPath",
-                        mountPath,
-                        "must not already exist as a path in volumeDevices");
-            }
-            subPaths(mount, at, path, errors);
-            propagation(mount, container, path, errors);
+            unindexed.at("subPathExpr").unlessEmpty(PathRules::descending);
+            propagation(unindexed, container.at("securityContext").at("privileged").flag());
         }
     }
 
-    private static boolean has(JsonNode list, String field, String value) {
-        return list.valueStream().anyMatch(each -> Trees.text(each, field).equals(value));
-    }
-
-    private static void subPaths(JsonNode mount, String at, String path, FieldErrors errors) {
-        String subPath = Trees.text(mount, "subPath");
-        String expression = Trees.text(mount, "subPathExpr");
-        // Upstream's error names the list, not its item.
-        errors.invalid(path + ".subPath", subPath, PathRules.descending(subPath));
-        if (!expression.isEmpty()) {
-            if (!subPath.isEmpty()) {
-                errors.invalid(
-                        at + ".subPathExpr",
-                        expression,
-                        "subPathExpr and subPath are mutually exclusive");
+    /** Reports a text that an item of the list has in its field with this name. */
+    private static void notIn(Field list, String name, Field text, String why) {
+        for (JsonNode item : list.value()) {
+            if (Trees.text(item, name).equals(text.text())) {
+                text.invalidText(why);
+                return;
             }
-            errors.invalid(path + ".subPathExpr", expression, PathRules.descending(expression));
         }
     }
 
-    private static void propagation(
-            JsonNode mount, JsonNode container, String path, FieldErrors errors) {
-        Checks.supported(mount, path, "mountPropagation", PROPAGATION, errors);
-        String propagation = Trees.text(mount, "mountPropagation");
-        boolean privileged = container.path("securityContext").path("privileged").asBoolean(false);
-        if (propagation.equals("Bidirectional") && !privileged) {
-            errors.forbidden(
-                    path + ".mountPropagation",
+    private static void propagation(Field mount, boolean privileged) {
+        Field propagation = mount.at("mountPropagation");
+        propagation.supported(PROPAGATION);
+        if (propagation.text().equals("Bidirectional") && !privileged) {
+            propagation.forbidden(
                     "Bidirectional mount propagation is available only to privileged containers");
         }
-        Checks.supported(mount, path, "recursiveReadOnly", RECURSIVE, errors);
-        String recursive = Trees.text(mount, "recursiveReadOnly");
-        if (!recursive.equals("Enabled") && !recursive.equals("IfPossible")) {
+        Field recursive = mount.at("recursiveReadOnly");
+        recursive.supported(RECURSIVE);
+        if (!recursive.text().equals("Enabled") && !recursive.text().equals("IfPossible")) {
             return;
         }
-        if (!mount.path("readOnly").asBoolean(false)) {
-            errors.forbidden(
-                    path + ".recursiveReadOnly", "may only be specified when readOnly is true");
+        if (!mount.at("readOnly").flag()) {
+            recursive.forbidden("may only be specified when readOnly is true");
         }
-        if (!propagation.isEmpty() && !propagation.equals("None")) {
-            errors.forbidden(
-                    path + ".recursiveReadOnly",
+        if (!propagation.empty() && !propagation.text().equals("None")) {
+            recursive.forbidden(
                     "may only be specified when mountPropagation is None or not specified");
         }
     }
 
-    void devices(JsonNode container, String path, FieldErrors errors) {
-        JsonNode devices = container.path("volumeDevices");
+    void devices(Field container) {
+        Field mounts = container.at("volumeMounts");
         Set<String> paths = new HashSet<>();
         Set<String> names = new HashSet<>();
-        for (int i = 0; i < devices.size(); i++) {
-            String at = path + "[" + i + "]";
-            String name = Trees.text(devices.path(i), "name");
-            Checks.required(devices.path(i), at, "name", errors);
-            if (names.contains(name)) {
-                errors.invalid(at + ".name", name, "must be unique");
+        for (Field device : container.at("volumeDevices").items()) {
+            Field name = device.at("name");
+            Field path = device.at("devicePath");
+            name.needed();
+            if (!names.add(name.text())) {
+                name.invalidText("must be unique");
             }
-            JsonNode volume = usable.get(name);
+            JsonNode volume = usable.get(name.text());
             if (volume == null) {
-                errors.notFound(at + ".name", name);
-            } else if (!Trees.present(volume, "persistentVolumeClaim")
-                    && !Trees.present(volume, "ephemeral")) {
-                errors.invalid(
-                        at + ".name",
-                        name,
+                name.notFound();
+            } else if (!volume.hasNonNull("persistentVolumeClaim")
+                    && !volume.hasNonNull("ephemeral")) {
+                name.invalid(
                         "can only use volume source type of PersistentVolumeClaim or Ephemeral for"
                                 + " block mode");
             }
-            devicePath(new Field(devices.path(i), at, errors).at("devicePath"), paths);
-            String devicePath = Trees.text(devices.path(i), "devicePath");
-            JsonNode mounts = container.path("volumeMounts");
-            if (!devicePath.isEmpty() && has(mounts, "mountPath", devicePath)) {
-                errors.invalid(
-                        at + ".devicePath",
-                        devicePath,
+            devicePath(path, paths);
+            if (!path.empty()) {
+                notIn(
+                        mounts,
+                        "mountPath",
+                        path,
                         "must not already exist as a path in volumeMounts");
             }
-            if (has(mounts, "name", name)) {
-                errors.invalid(at + ".name", name, "must not already exist in volumeMounts");
-            }
-            names.add(name);
+            notIn(mounts, "name", name, "must not already exist in volumeMounts");
         }
     }
 

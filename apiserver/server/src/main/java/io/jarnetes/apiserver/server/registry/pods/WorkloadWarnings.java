@@ -1,10 +1,10 @@
 package io.jarnetes.apiserver.server.registry.pods;
 
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.volumes.VolumeClaims;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Trees;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class WorkloadWarnings {
 
-    private static final String TEMPLATE = "spec.template.";
+    private static final String TEMPLATE = "spec.template";
     private static final int MANY_COMPLETIONS = 100_000;
     private static final int MANY_PODS = 10_000;
 
@@ -24,11 +24,14 @@ public final class WorkloadWarnings {
 
     /** For Deployments and ReplicaSets. */
     public static List<String> replicas(ObjectNode object, @Nullable ObjectNode old) {
-        List<String> warnings = name(object, old);
-        if (isChanged(object, old)) {
-            warnings.addAll(PodWarnings.of(template(object), TEMPLATE));
+        return Field.warnings(object, whole -> replicas(whole, old));
+    }
+
+    private static void replicas(Field object, @Nullable ObjectNode old) {
+        name(object, old);
+        if (isChanged(object.value(), old)) {
+            PodWarnings.warn(object.at("spec").at("template"));
         }
-        return warnings;
     }
 
     /** Upstream swaps the two templates of an update, and so warns about the old one. */
@@ -41,7 +44,7 @@ public final class WorkloadWarnings {
 
     public static List<String> podTemplate(ObjectNode object, @Nullable ObjectNode old) {
         return isChanged(object, old)
-                ? PodWarnings.of(object.path("template"), "template.")
+                ? PodWarnings.of(object.path("template"), "template")
                 : List.of();
     }
 
@@ -54,69 +57,67 @@ public final class WorkloadWarnings {
     }
 
     public static List<String> statefulSet(ObjectNode set, @Nullable ObjectNode old) {
-        List<String> warnings = replicas(set, old);
-        int i = 0;
-        for (JsonNode claim : Trees.at(set, "spec", "volumeClaimTemplates")) {
+        return Field.warnings(set, whole -> statefulSet(whole, old));
+    }
+
+    private static void statefulSet(Field set, @Nullable ObjectNode old) {
+        replicas(set, old);
+        for (Field claim : set.at("spec").at("volumeClaimTemplates").items()) {
             // Upstream's paths, although neither is the field's.
-            String at = "spec.volumeClaimTemplates[" + i++ + (old == null ? "]" : "].Spec");
-            VolumeClaims.specWarnings(claim.path("spec"), at, warnings);
+            String shown = claim.path() + (old == null ? "" : ".Spec");
+            VolumeClaims.specWarnings(claim.at("spec").called(shown));
         }
-        if (Trees.number(set, 0, "spec", "revisionHistoryLimit") < 0) {
-            warnings.add(
-                    "spec.revisionHistoryLimit: a negative value retains all historical revisions; a value >= 0 is recommended");
+        Field limit = set.at("spec").at("revisionHistoryLimit");
+        if (limit.number() < 0) {
+            limit.warn(
+                    "a negative value retains all historical revisions; a value >= 0 is recommended");
         }
-        return warnings;
     }
 
     public static List<String> job(ObjectNode job, @Nullable ObjectNode old) {
-        List<String> warnings = name(job, old);
-        if (isChanged(job, old)) {
-            jobSpec(job.path("spec"), "spec", warnings);
-        }
-        return warnings;
+        return Field.warnings(job, whole -> job(whole, whole.at("spec"), old));
     }
 
     public static List<String> cronJob(ObjectNode cronJob, @Nullable ObjectNode old) {
-        List<String> warnings = name(cronJob, old);
-        if (isChanged(cronJob, old)) {
-            jobSpec(
-                    Trees.at(cronJob, "spec", "jobTemplate", "spec"),
-                    "spec.jobTemplate.spec",
-                    warnings);
-        }
-        // Only a CronJob that an older Kubernetes has stored can have such a schedule.
-        if (Trees.text(cronJob, "spec", "schedule").contains("TZ")) {
-            warnings.add(
-                    "cannot use TZ or CRON_TZ in spec.spec.schedule, use timeZone instead, see https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/ for more details");
-        }
-        return warnings;
+        return Field.warnings(cronJob, whole -> cronJob(whole, old));
     }
 
-    private static void jobSpec(JsonNode spec, String at, List<String> warnings) {
-        if (Trees.text(spec, "completionMode").equals("Indexed")
-                && Trees.number(spec, 0, "completions") > MANY_COMPLETIONS
-                && Trees.number(spec, 0, "parallelism") > MANY_PODS) {
-            warnings.add(
-                    at
-                            + ": In Indexed Jobs with a number of completions higher than 10^5 and a parallelism higher than 10^4, Kubernetes might not be able to track completedIndexes when a big number of indexes fail");
+    private static void cronJob(Field cronJob, @Nullable ObjectNode old) {
+        job(cronJob, cronJob.at("spec").at("jobTemplate").at("spec"), old);
+        // Only a CronJob that an older Kubernetes has stored can have such a schedule.
+        if (cronJob.at("spec").at("schedule").text().contains("TZ")) {
+            cronJob.errors()
+                    .warn(
+                            "cannot use TZ or CRON_TZ in spec.spec.schedule, use timeZone instead, see https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/ for more details");
         }
-        warnings.addAll(PodWarnings.of(spec.path("template"), at + ".template."));
+    }
+
+    private static void job(Field object, Field jobSpec, @Nullable ObjectNode old) {
+        name(object, old);
+        if (!isChanged(object.value(), old)) {
+            return;
+        }
+        if (jobSpec.at("completionMode").text().equals("Indexed")
+                && jobSpec.at("completions").number() > MANY_COMPLETIONS
+                && jobSpec.at("parallelism").number() > MANY_PODS) {
+            jobSpec.warn(
+                    "In Indexed Jobs with a number of completions higher than 10^5 and a parallelism higher than 10^4, Kubernetes might not be able to track completedIndexes when a big number of indexes fail");
+        }
+        PodWarnings.warn(jobSpec.at("template"));
     }
 
     private static JsonNode template(ObjectNode object) {
         return Trees.at(object, "spec", "template");
     }
 
-    private static boolean isChanged(ObjectNode object, @Nullable ObjectNode old) {
-        return old == null || Meta.generation(object) != Meta.generation(old);
+    private static boolean isChanged(JsonNode object, @Nullable ObjectNode old) {
+        return old == null
+                || Trees.number(object, 0, "metadata", "generation") != Meta.generation(old);
     }
 
-    /** Returns a list to which the caller can add. */
-    private static List<String> name(ObjectNode object, @Nullable ObjectNode old) {
-        List<String> warnings = new ArrayList<>();
+    private static void name(Field object, @Nullable ObjectNode old) {
         if (old == null) {
-            PodWarnings.name(Meta.name(object), "Pod names and hostnames", warnings);
+            PodWarnings.name(object, "Pod names and hostnames");
         }
-        return warnings;
     }
 }

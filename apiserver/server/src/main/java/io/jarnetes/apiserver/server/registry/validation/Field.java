@@ -102,7 +102,7 @@ public final class Field {
         return new Field(otherValue, buildPath, errors);
     }
 
-    /** The items of a list, each with its path. */
+    /** The items of a list, each with its path, in a list that the caller may change. */
     public List<Field> items() {
         List<Field> items = new ArrayList<>();
         for (int i = 0; value.isArray() && i < value.size(); i++) {
@@ -132,6 +132,17 @@ public final class Field {
         return !value.isMissingNode() && !value.isNull();
     }
 
+    /** Which of the fields with these names are set inside this one. */
+    public List<String> setAmong(List<String> names) {
+        List<String> found = new ArrayList<>();
+        for (String name : names) {
+            if (value.hasNonNull(name)) {
+                found.add(name);
+            }
+        }
+        return found;
+    }
+
     /** Whether a text, list or map is missing or empty. */
     public boolean empty() {
         return value.isString() ? value.asString().isEmpty() : value.isEmpty();
@@ -157,6 +168,11 @@ public final class Field {
 
     public boolean flag() {
         return value.asBoolean(false);
+    }
+
+    /** Whether a flag is given as false; a missing one isn't. */
+    public boolean turnedOff() {
+        return !value.asBoolean(true);
     }
 
     /** The quantity in this field; null if there is none, or an invalid one. */

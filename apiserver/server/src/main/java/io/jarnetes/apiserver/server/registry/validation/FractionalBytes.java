@@ -1,8 +1,6 @@
 package io.jarnetes.apiserver.server.registry.validation;
 
 import io.jarnetes.kubemodel.Quantity;
-import java.util.List;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Warns of amounts of bytes that aren't whole. Most of them are mistakes, such as 100m for 100M.
@@ -18,9 +16,5 @@ public final class FractionalBytes {
             amount.warn(
                     "fractional byte value \"" + quantity + "\" is invalid, must be an integer");
         }
-    }
-
-    public static void warn(JsonNode amount, String at, List<String> warnings) {
-        warnings.addAll(Field.warnings(amount, field -> warn(field.called(at))));
     }
 }

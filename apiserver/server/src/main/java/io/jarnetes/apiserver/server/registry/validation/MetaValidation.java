@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -155,19 +156,18 @@ public final class MetaValidation {
     }
 
     public static void labels(Field labels) {
-        labels.entries()
+        new TreeMap<>(Trees.map(labels.value()))
                 .forEach((key, value) -> {
                     labels.invalid(key, NameRules.qualifiedName(key));
-                    labels.invalid(value.text(), NameRules.labelValue(value.text()));
+                    labels.invalid(value, NameRules.labelValue(value));
                 });
     }
 
     public static void annotations(Field annotations) {
         long bytes = 0;
-        for (Map.Entry<String, Field> each : annotations.entries().entrySet()) {
-            annotations.invalid(each.getKey(), NameRules.annotationKey(each.getKey()));
-            bytes += each.getKey().getBytes(StandardCharsets.UTF_8).length;
-            bytes += each.getValue().bytes();
+        for (String key : new TreeSet<>(Trees.map(annotations.value()).keySet())) {
+            annotations.invalid(key, NameRules.annotationKey(key));
+            bytes += key.getBytes(StandardCharsets.UTF_8).length + annotations.key(key).bytes();
         }
         if (bytes > TOTAL_ANNOTATION_BYTES) {
             annotations.tooLong(TOTAL_ANNOTATION_BYTES);

@@ -39,6 +39,14 @@ public final class NodeLabels {
                 : "deprecated since " + renamed.since + "; use \"" + renamed.name + "\" instead";
     }
 
+    /** Warns of a field whose text is a deprecated label. */
+    public static void warn(Field label) {
+        String message = deprecation(label.text());
+        if (!message.isEmpty()) {
+            label.warn(label.text() + " is " + message);
+        }
+    }
+
     /** The name that has replaced a beta label; any other label keeps its own. */
     public static String stableName(String label) {
         Renamed renamed = BETA.get(label);

@@ -74,11 +74,7 @@ public final class NodeSelectorRules {
      */
     public static void warn(Field term, boolean values) {
         for (Field expression : term.at("matchExpressions").items()) {
-            Field key = expression.at("key");
-            String message = NodeLabels.deprecation(key.text());
-            if (!message.isEmpty()) {
-                key.warn(key.text() + " is " + message);
-            }
+            NodeLabels.warn(expression.at("key"));
             if (values) {
                 expression.at("values").items().forEach(NodeSelectorRules::warnOfValue);
             }

@@ -222,15 +222,14 @@ public final class VolumeClaims {
     public static List<String> claimWarnings(JsonNode claim) {
         List<String> warnings = new ArrayList<>();
         VolumeParts.deprecatedClass(claim, warnings);
-        specWarnings(claim.path("spec"), "spec", warnings);
+        warnings.addAll(Field.warnings(claim, whole -> specWarnings(whole.at("spec"))));
         return warnings;
     }
 
-    /** Adds the warnings for the spec of a claim, or of a template for claims. */
-    public static void specWarnings(JsonNode spec, String at, List<String> warnings) {
+    /** Warns of the spec of a claim, or of a template for claims. */
+    public static void specWarnings(Field spec) {
         for (String list : List.of("requests", "limits")) {
-            JsonNode amount = Trees.at(spec, "resources", list, "storage");
-            FractionalBytes.warn(amount, at + ".resources." + list + "[storage]", warnings);
+            FractionalBytes.warn(spec.at("resources").at(list).key("storage"));
         }
     }
 }

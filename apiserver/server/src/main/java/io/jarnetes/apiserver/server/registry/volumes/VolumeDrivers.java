@@ -1,6 +1,5 @@
 package io.jarnetes.apiserver.server.registry.volumes;
 
-import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.PathRules;
 import io.jarnetes.kubemodel.syntax.NameRules;
@@ -85,7 +84,7 @@ public final class VolumeDrivers {
         switch (type) {
             case "awsElasticBlockStore", "gcePersistentDisk" -> partition(source.at("partition"));
             case "azureDisk" -> azureDisk();
-            case "azureFile" -> azureFile(source.at("secretNamespace"));
+            case "azureFile" -> source.at("secretNamespace").whenSet(Field::needed);
             case "cinder" -> secret(source.at("secretRef"));
             case "csi" -> csi();
             case "fc" -> fibreChannel();
@@ -145,21 +144,12 @@ public final class VolumeDrivers {
         }
     }
 
-    private static void azureFile(Field namespace) {
-        if (namespace.set()) {
-            namespace.needed();
-        }
-    }
-
     private void csi() {
         csiName(source.at("driver"));
         if (!persistent) {
             Field reference = source.at("nodePublishSecretRef");
             secret(reference);
-            reference
-                    .at("name")
-                    .called(source.path() + ".name")
-                    .unlessEmpty(NameRules::dns1123Subdomain);
+            source.holding(reference.value()).at("name").unlessEmpty(NameRules::dns1123Subdomain);
             return;
         }
         source.at("volumeHandle").needed();
@@ -180,7 +170,7 @@ public final class VolumeDrivers {
             return;
         }
         if (name.text().length() > DRIVER_LENGTH) {
-            name.errors().add(FieldError.tooLong(name.path(), DRIVER_LENGTH));
+            name.tooLong(DRIVER_LENGTH);
         }
         name.follows(text -> NameRules.dns1123Subdomain(text.toLowerCase(Locale.ROOT)));
     }
@@ -206,9 +196,7 @@ public final class VolumeDrivers {
     private static void flexOption(String key, Field option) {
         String domain = "." + key.split("/", 2)[0].toLowerCase(Locale.ROOT);
         if (domain.endsWith(".kubernetes.io") || domain.endsWith(".k8s.io")) {
-            option.errors()
-                    .invalid(
-                            option.path(), key, "kubernetes.io and k8s.io namespaces are reserved");
+            option.invalid(key, "kubernetes.io and k8s.io namespaces are reserved");
         }
     }
 
@@ -218,11 +206,8 @@ public final class VolumeDrivers {
         if (name.empty() && !byId) {
             source.required("one of datasetName and datasetUUID is required");
         } else if (!name.empty() && byId) {
-            source.errors()
-                    .invalid(
-                            source.path(),
-                            "resource",
-                            "datasetName and datasetUUID can not be specified simultaneously");
+            source.invalid(
+                    "resource", "datasetName and datasetUUID can not be specified simultaneously");
         }
         if (name.text().contains("/")) {
             name.invalid("must not contain '/'");

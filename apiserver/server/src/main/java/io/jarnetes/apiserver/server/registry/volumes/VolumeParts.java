@@ -37,23 +37,17 @@ final class VolumeParts {
     static void basic(Field amount, @Nullable Quantity quantity) {
         if (quantity != null && quantity.compareTo(Quantity.ZERO) < 0) {
             BigDecimal whole = quantity.value().setScale(0, RoundingMode.UP);
-            amount.errors()
-                    .invalid(
-                            amount.path(),
-                            whole.toBigInteger(),
-                            "must be a valid resource quantity");
+            amount.invalid(whole.toBigInteger(), "must be a valid resource quantity");
         }
     }
 
     static void positive(Field amount, @Nullable Quantity quantity) {
         if (quantity != null && quantity.compareTo(Quantity.ZERO) <= 0) {
-            amount.errors()
-                    .invalid(amount.path(), quantity.toString(), "must be greater than zero");
+            amount.invalid(quantity.toString(), "must be greater than zero");
         }
     }
 
     static void deprecatedClass(JsonNode object, List<String> warnings) {
-
         if (object.path("metadata").path("annotations").has(CLASS_ANNOTATION)) {
             warnings.add(
                     "metadata.annotations["

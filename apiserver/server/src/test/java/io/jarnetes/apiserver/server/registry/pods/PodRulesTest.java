@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.generic.UpdateRules;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -61,7 +62,8 @@ class PodRulesTest {
 
     @Test
     void aSecondStatusOfTheSameNameRevivesNoContainer() {
-        UpdateRules rules = PodStatusRules::validate;
+        UpdateRules rules =
+                (now, old, errors) -> PodStatusRules.validate(Field.of(now, errors), old);
         for (List<ObjectNode> change :
                 List.of(
                         List.of(inStates("terminated"), inStates("terminated", "running")),
