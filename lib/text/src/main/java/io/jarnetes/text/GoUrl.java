@@ -3,6 +3,7 @@ package io.jarnetes.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.jarnetes.text.UrlEscapes.Part;
+import java.net.URI;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -15,8 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A URL as Go's {@code net/url} parses it, which differs from {@link java.net.URI} both in what it
- * accepts and in where it sees the host. Missing parts are empty.
+ * A URL as Go's {@code net/url} parses it, which differs from {@link URI} both in what it accepts
+ * and in where it sees the host. Missing parts are empty.
  *
  * @param opaque what follows the scheme, if that doesn't begin with a slash
  * @param user with the password; null if there is no {@code @}
@@ -63,6 +64,34 @@ public record GoUrl(
      */
     public static GoUrl parseRequestUri(String text) {
         return explained(text, () -> split(text, true));
+    }
+
+    /**
+     * Parses a user's URL for our clients and servers, which take a {@link URI}. The scheme is in
+     * lower case, what Java refuses is escaped, and the fragment is left out.
+     *
+     * @throws IllegalArgumentException with Go's message, or Java's for a host that can't be
+     *     dialled
+     */
+    public static URI uri(String text) {
+        GoUrl url = parse(text);
+        String authority = (url.user == null ? "" : url.escapedUser() + "@") + url.host;
+        String path = UrlEscapes.forUri(url.opaque + url.escapedPath);
+        if (!authority.isEmpty() || (!url.scheme.isEmpty() && url.opaque.isEmpty())) {
+            // Java refuses a URL that ends with the two slashes.
+            path = "//" + authority + (authority.isEmpty() && path.isEmpty() ? "/" : path);
+        }
+        return URI.create(
+                (url.scheme.isEmpty() ? "" : url.scheme + ":")
+                        + path
+                        + (url.rawQuery.isEmpty() ? "" : "?" + UrlEscapes.forUri(url.rawQuery)));
+    }
+
+    /** The user and the password as Go prints them; empty if there is none. */
+    public String escapedUser() {
+        return Stream.of(Objects.requireNonNullElse(user, "").split(":", 2))
+                .map(half -> UrlEscapes.encode(half.getBytes(UTF_8), "$&+,;="))
+                .collect(Collectors.joining(":"));
     }
 
     /** The host without its port and brackets. */

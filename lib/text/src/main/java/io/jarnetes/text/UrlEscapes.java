@@ -86,16 +86,32 @@ public final class UrlEscapes {
         if (written.chars().allMatch(c -> isPlain(c, IN_PATH + "!'()*[]%"))) {
             return written;
         }
-        StringBuilder path = new StringBuilder();
+        return encode(decoded, IN_PATH);
+    }
+
+    /** Escapes a decoded path. */
+    public static String encodePath(String path) {
+        return encode(path.getBytes(UTF_8), IN_PATH);
+    }
+
+    /** Escapes all bytes that aren't {@link #isPlain}. */
+    static String encode(byte[] bytes, String others) {
+        StringBuilder text = new StringBuilder();
         HexFormat hex = HexFormat.of().withUpperCase();
-        for (byte each : decoded) {
-            if (isPlain(each, IN_PATH)) {
-                path.append((char) each);
+        for (byte each : bytes) {
+            if (isPlain(each, others)) {
+                text.append((char) each);
             } else {
-                hex.toHexDigits(path.append('%'), each);
+                hex.toHexDigits(text.append('%'), each);
             }
         }
-        return path.toString();
+        return text.toString();
+    }
+
+    /** Keeps the valid escapes of a text, and adds those that {@link java.net.URI} requires. */
+    static String forUri(String text) {
+        return encode(
+                BAD_ESCAPE.matcher(text).replaceAll("%25").getBytes(UTF_8), IN_PATH + "!'()*?%");
     }
 
     /** Whether a character is unreserved (RFC 3986, section 2.3), or one of some others. */

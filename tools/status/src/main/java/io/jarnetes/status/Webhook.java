@@ -27,7 +27,7 @@ public record Webhook(String kind, String owner, String name, String target, Obs
     }
 
     boolean hasUrl() {
-        return target.startsWith("https://");
+        return target.contains("://");
     }
 
     ObjectName configuration() {

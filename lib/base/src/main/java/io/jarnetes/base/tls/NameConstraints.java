@@ -1,8 +1,8 @@
 package io.jarnetes.base.tls;
 
+import io.jarnetes.text.GoUrl;
 import io.jarnetes.text.pem.DerReader;
 import io.netty.util.NetUtil;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -189,8 +189,7 @@ final class NameConstraints {
 
     private static String host(String url) {
         try {
-            String host = URI.create(url).getHost();
-            return host == null ? "" : host.toLowerCase(Locale.ROOT);
+            return GoUrl.parse(url).hostname().toLowerCase(Locale.ROOT);
         } catch (IllegalArgumentException e) {
             return "";
         }

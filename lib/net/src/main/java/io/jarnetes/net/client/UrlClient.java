@@ -3,6 +3,7 @@ package io.jarnetes.net.client;
 import io.jarnetes.base.tls.SocketTls;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.net.Urls;
+import io.jarnetes.text.GoUrl;
 import java.io.IOException;
 import java.net.URI;
 import java.security.cert.X509Certificate;
@@ -78,7 +79,7 @@ public final class UrlClient implements AutoCloseable {
     public WholeResponse get(String url, String authorization) throws IOException {
         Map<String, String> headers =
                 authorization.isEmpty() ? Map.of() : Map.of("Authorization", authorization);
-        return send("GET", URI.create(url), headers, new byte[0], GET_LIMIT);
+        return send("GET", GoUrl.uri(url), headers, new byte[0], GET_LIMIT);
     }
 
     /**

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.net.Urls;
+import io.jarnetes.text.GoUrl;
 import io.jarnetes.text.pem.Pem;
 import java.io.IOException;
 import java.net.URI;
@@ -61,7 +62,7 @@ record ClusterEntry(
         cluster.refuseIf(
                 !isUrl(entry.server, "https?"),
                 "the server of cluster \"%s\" must be an http or https URL");
-        return entry;
+        return entry.at(GoUrl.uri(entry.server).toString());
     }
 
     private static @Nullable URI proxy(Section cluster) throws IOException {
@@ -72,12 +73,13 @@ record ClusterEntry(
         cluster.refuseIf(
                 !isUrl(url, "http|socks5"),
                 "invalid 'proxy-url' for cluster \"%s\": must be an http or socks5 URL; https is not supported yet");
-        return URI.create(url);
+        return GoUrl.uri(url);
     }
 
     private static boolean isUrl(String text, String schemes) {
         try {
-            return text.matches("(" + schemes + ")://.+") && !Urls.host(URI.create(text)).isEmpty();
+            return text.matches("(?i)(" + schemes + ")://.+")
+                    && !Urls.host(GoUrl.uri(text)).isEmpty();
         } catch (IllegalArgumentException e) {
             // Its message would show a password in the URL.
             return false;

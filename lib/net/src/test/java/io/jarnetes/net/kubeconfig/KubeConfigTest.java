@@ -85,6 +85,13 @@ class KubeConfigTest {
     }
 
     @Test
+    void urlsAreReadAsGoReadsThem() throws IOException {
+        KubeConfig config = load("server: 'HTTPS://a_b:1/c d', proxy-url: 'SOCKS5://u:p@w@e'", "");
+        assertThat(config.server()).isEqualTo("https://a_b:1/c%20d");
+        assertThat(config.proxy()).hasToString("socks5://u:p%40w@e");
+    }
+
+    @Test
     void namesMustExistOnce() throws IOException {
         assertThatThrownBy(() -> load("current-context: x"))
                 .hasMessageEndingWith("current-context \"x\" is not in contexts");

@@ -43,7 +43,8 @@ record Webhooks(Observer observer, Policy policy) {
 
     private static final String CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 
-    private static final String ON_LOOPBACK = "https://(localhost|127\\.0\\.0\\.1):(\\d+)(/.*)?";
+    private static final String ON_LOOPBACK =
+            "(?i)https://(localhost|127\\.0\\.0\\.1):(\\d+)(/.*)?";
 
     List<Webhook> all() {
         List<Webhook> all = new ArrayList<>();

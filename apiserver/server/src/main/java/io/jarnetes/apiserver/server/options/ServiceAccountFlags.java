@@ -44,9 +44,14 @@ final class ServiceAccountFlags {
             errors.add(
                     "--service-account-signing-key-file, --service-account-issuer, and --api-audiences should be specified together");
         }
-        if (!jwksUri.get().matches("|(?i)https:.*")) {
-            errors.add(
-                    "service-account-jwks-uri requires https scheme, parsed as: " + jwksUri.get());
+        try {
+            if (!jwksUri.get().isEmpty() && !GoUrl.parse(jwksUri.get()).scheme().equals("https")) {
+                errors.add(
+                        "service-account-jwks-uri requires https scheme, parsed as: "
+                                + jwksUri.get());
+            }
+        } catch (IllegalArgumentException e) {
+            errors.add("service-account-jwks-uri must be a valid URL: " + e.getMessage());
         }
         Duration longest = maxExpiration.get();
         if (!longest.isZero() && (longest.toHours() < 1 || longest.toSeconds() > 1L << 32)) {

@@ -10,15 +10,15 @@ import io.jarnetes.net.Urls;
 import io.jarnetes.net.client.RemoteServer;
 import io.jarnetes.net.client.WebhookClient;
 import io.jarnetes.net.kubeconfig.Credentials;
+import io.jarnetes.text.GoPath;
+import io.jarnetes.text.GoUrl;
+import io.jarnetes.text.UrlEscapes;
 import io.jarnetes.text.pem.TlsException;
 import jakarta.inject.Inject;
 import java.io.IOException;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -119,15 +119,15 @@ public final class HookClients implements AutoCloseable {
     private HookClient url(JsonNode config) throws IOException {
         URI url;
         try {
-            url = new URI(Trees.text(config, "url"));
-        } catch (URISyntaxException e) {
+            url = GoUrl.uri(Trees.text(config, "url"));
+        } catch (IllegalArgumentException e) {
             throw new IOException("Unparsable URL: " + e.getMessage(), e);
         }
         if (Urls.authority(url).isEmpty()) {
             throw new IOException("webhook configuration must have either service or URL");
         }
         return client(
-                URI.create("https://" + Urls.authority(url) + clean(url.getRawPath())),
+                URI.create("https://" + Urls.authority(url) + clean(url.getPath())),
                 credentials.of(Urls.host(url), Urls.portOrDefault(url), CaBundles.pem(config)),
                 (at, tls) ->
                         RemoteServer.following(Urls.authority(at), Urls.host(at), toHost(at), tls),
@@ -152,11 +152,9 @@ public final class HookClients implements AutoCloseable {
                 redirect);
     }
 
-    /** A path as Go's {@code path.Join} returns it: one slash between parts, none at the end. */
+    /** Upstream's client passes the decoded path through {@code path.Join}. */
     private static String clean(String path) {
-        return Stream.of(path.split("/"))
-                .filter(part -> !part.isEmpty())
-                .collect(Collectors.joining("/", "/", ""));
+        return UrlEscapes.encodePath(GoPath.clean(path));
     }
 
     @Override

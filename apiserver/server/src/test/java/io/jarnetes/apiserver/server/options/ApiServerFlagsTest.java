@@ -149,6 +149,7 @@ class ApiServerFlagsTest {
                     --service-account-issuer=https://issuer | is already specified
                     --service-account-issuer=https://a:b | was not a valid URL
                     --service-account-jwks-uri=http://keys | requires https scheme
+                    --service-account-jwks-uri=https://keys/%zz | must be a valid URL: parse "https://keys/%zz": invalid URL escape
                     --service-account-max-token-expiration=59m | between 1 hour and 2^32 seconds
                     """)
     void unsafeAuthenticationFlagsAreRefused(String flag, String message) {

@@ -1,8 +1,9 @@
 package io.jarnetes.etcd.ctl.etcdutl;
 
 import io.jarnetes.etcd.ctl.command.ExitException;
+import io.jarnetes.net.Urls;
+import io.jarnetes.text.GoUrl;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -28,24 +29,24 @@ public final class PeerUrls {
     private static String parse(String word) {
         URI uri;
         try {
-            uri = new URI(word);
-        } catch (URISyntaxException e) {
-            throw new ExitException("parse \"" + word + "\": " + e.getReason());
+            uri = GoUrl.uri(word);
+        } catch (IllegalArgumentException e) {
+            throw new ExitException(String.valueOf(e.getMessage()));
         }
         String scheme = String.valueOf(uri.getScheme());
         if (scheme.equals("unix") || scheme.equals("unixs")) {
-            return word;
+            return uri.toString();
         }
         if (!scheme.equals("http") && !scheme.equals("https")) {
             throw new ExitException("URL scheme must be http, https, unix, or unixs: " + word);
         }
-        if (uri.getHost() == null || uri.getPort() < 0) {
+        if (Urls.port(uri) < 0) {
             throw new ExitException("URL address does not have the form \"host:port\": " + word);
         }
         if (!uri.getPath().isEmpty()) {
             throw new ExitException("URL must not contain a path: " + word);
         }
-        return word;
+        return uri.toString();
     }
 
     /** {@code name=url,name=url}: the URLs of each member. */

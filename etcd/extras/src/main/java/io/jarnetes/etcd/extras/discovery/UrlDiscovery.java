@@ -4,8 +4,8 @@ import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.net.client.UrlClient;
 import io.jarnetes.net.client.WholeResponse;
+import io.jarnetes.text.GoUrl;
 import java.io.IOException;
-import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -42,7 +42,7 @@ final class UrlDiscovery extends Registry implements AutoCloseable {
         this.url = url.replaceFirst("/+$", "");
         this.waiter = waiter;
         String proxyUrl = proxy.contains("://") ? proxy : "http://" + proxy;
-        this.http = new UrlClient(null, proxy.isEmpty() ? null : URI.create(proxyUrl));
+        this.http = new UrlClient(null, proxy.isEmpty() ? null : GoUrl.uri(proxyUrl));
     }
 
     private record Answer(JsonNode body, long index) {
@@ -74,7 +74,7 @@ final class UrlDiscovery extends Registry implements AutoCloseable {
         try {
             return http.send(
                     method,
-                    URI.create(url + rest),
+                    GoUrl.uri(url + rest),
                     headers,
                     form.getBytes(StandardCharsets.UTF_8),
                     time);

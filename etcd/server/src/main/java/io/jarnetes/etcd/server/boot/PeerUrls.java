@@ -2,6 +2,7 @@ package io.jarnetes.etcd.server.boot;
 
 import io.jarnetes.etcd.server.net.Sockets;
 import io.jarnetes.net.Urls;
+import io.jarnetes.text.GoUrl;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -52,7 +53,7 @@ final class PeerUrls {
         TreeSet<String> found = new TreeSet<>();
         try {
             for (String url : urls) {
-                URI uri = URI.create(url);
+                URI uri = GoUrl.uri(url);
                 if (Sockets.isUnix(uri)) {
                     found.add(url);
                     continue;

@@ -2,9 +2,9 @@ package io.jarnetes.etcd.server.config;
 
 import io.jarnetes.etcd.server.net.Sockets;
 import io.jarnetes.net.Urls;
+import io.jarnetes.text.GoUrl;
 import io.netty.util.NetUtil;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -40,12 +40,7 @@ public final class UrlFlag {
     }
 
     static URI url(String word) {
-        URI url;
-        try {
-            url = new URI(word.strip());
-        } catch (URISyntaxException e) {
-            throw new IllegalArgumentException("parse \"" + word + "\": " + e.getReason(), e);
-        }
+        URI url = GoUrl.uri(word.strip());
         String scheme = String.valueOf(url.getScheme());
         if (scheme.equals("unix") || scheme.equals("unixs")) {
             return url;

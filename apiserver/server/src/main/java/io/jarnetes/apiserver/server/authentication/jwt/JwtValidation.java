@@ -2,10 +2,9 @@ package io.jarnetes.apiserver.server.authentication.jwt;
 
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.registry.validation.DomainPaths;
+import io.jarnetes.text.GoUrl;
 import io.jarnetes.text.pem.Pem;
 import io.jarnetes.text.pem.TlsException;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -98,23 +97,23 @@ final class JwtValidation {
                             + String.join(" ", disallowed.stream().sorted().toList())
                             + "]");
         }
-        URI url;
+        GoUrl url;
         try {
-            url = new URI(text);
-        } catch (URISyntaxException e) {
-            invalid(field, text, "parse \"" + text + "\": " + e.getReason());
+            url = GoUrl.parse(text);
+        } catch (IllegalArgumentException e) {
+            invalid(field, text, String.valueOf(e.getMessage()));
             return;
         }
-        if (!"https".equalsIgnoreCase(url.getScheme())) {
+        if (!url.scheme().equals("https")) {
             invalid(field, text, "URL scheme must be https");
         }
-        if (url.getRawUserInfo() != null) {
+        if (url.user() != null) {
             invalid(field, text, "URL must not contain a username or password");
         }
-        if (url.getRawQuery() != null && !url.getRawQuery().isEmpty()) {
+        if (!url.rawQuery().isEmpty()) {
             invalid(field, text, "URL must not contain a query");
         }
-        if (url.getRawFragment() != null && !url.getRawFragment().isEmpty()) {
+        if (!url.fragment().isEmpty()) {
             invalid(field, text, "URL must not contain a fragment");
         }
     }

@@ -110,6 +110,17 @@ class WebhooksTest {
     }
 
     @Test
+    void aUrlIsReadAsGoReadsIt() throws HookException {
+        try (LoopbackServer server = new LoopbackServer(_ -> new Answer(200, "{}"));
+                HookClients clients = clients()) {
+            String url = server.url().replace("https", "HTTPS") + "/a b/x/../[c]%3F/?#";
+            clients.of(Json.of("url", url, "caBundle", bundle(server)))
+                    .ask(REVIEW, new byte[] {'x'}, Duration.ofMinutes(1));
+            assertThat(server.asked()).containsExactly(new Question("POST", "/a b/[c]?", "", "x"));
+        }
+    }
+
+    @Test
     void aRedirectAndARetryAfterLeadToTheVerdict() throws HookException {
         Iterator<Answer> answers =
                 List.of(

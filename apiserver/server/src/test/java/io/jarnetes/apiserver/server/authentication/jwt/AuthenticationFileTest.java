@@ -42,6 +42,13 @@ class AuthenticationFileTest {
     }
 
     @Test
+    void anIssuersUrlIsReadAsGoReadsIt() {
+        assertThat(jwt("issuer: {url: \"HTTPS://x/a b\"}")).doesNotContain("issuer.url");
+        assertThat(jwt("issuer: {url: \"https://x:a\"}"))
+                .contains("parse \"https://x:a\": invalid port \":a\" after host");
+    }
+
+    @Test
     void reportsAllErrorsTogether() {
         assertThat(jwt("issuer: {url: \"http://x?a=b\"}"))
                 .isEqualTo(
