@@ -5,7 +5,6 @@ import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.reviews.HookClient;
 import io.jarnetes.apiserver.server.reviews.HookClients;
 import io.jarnetes.apiserver.server.reviews.HookException;
-import io.jarnetes.apiserver.server.reviews.SimulatedServerException;
 import io.jarnetes.apiserver.server.trace.RequestListener;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.GoJson;
@@ -46,7 +45,7 @@ record ConversionHook(JsonNode configuration, HookClients clients) {
         try {
             converted = ask(sent, to);
         } catch (HookException e) {
-            if (e.getCause() instanceof SimulatedServerException) {
+            if (e.whySimulated().isPresent()) {
                 RequestListener.current().unconverted(from.kind());
             }
             throw ApiException.unclassified(about + " failed: " + e.getMessage());

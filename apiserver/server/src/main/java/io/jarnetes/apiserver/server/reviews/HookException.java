@@ -1,5 +1,7 @@
 package io.jarnetes.apiserver.server.reviews;
 
+import java.util.Optional;
+
 /** A webhook couldn't be called, or didn't respond with a review; the message says why. */
 public final class HookException extends Exception {
 
@@ -11,5 +13,16 @@ public final class HookException extends Exception {
 
     HookException(String message, Throwable cause) {
         super(message, cause);
+    }
+
+    /** The reason why no server can ever respond, if the webhook's pods are only simulated. */
+    public Optional<String> whySimulated() {
+        // The HTTP client wraps the route's failure to add the URL.
+        for (Throwable each = getCause(); each != null; each = each.getCause()) {
+            if (each instanceof SimulatedServerException) {
+                return Optional.of(String.valueOf(each.getMessage()));
+            }
+        }
+        return Optional.empty();
     }
 }

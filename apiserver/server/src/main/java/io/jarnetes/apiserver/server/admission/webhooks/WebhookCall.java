@@ -7,7 +7,6 @@ import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.reviews.HookClient;
 import io.jarnetes.apiserver.server.reviews.HookClients;
 import io.jarnetes.apiserver.server.reviews.HookException;
-import io.jarnetes.apiserver.server.reviews.SimulatedServerException;
 import io.jarnetes.apiserver.server.trace.RequestListener;
 import io.jarnetes.apiserver.server.trace.WaitTime;
 import io.jarnetes.kubemodel.Trees;
@@ -65,10 +64,10 @@ record WebhookCall(HookClients clients, TreeCodec codec) {
         try {
             answer = client.ask(review.kind(), review.body(), webhook.timeout());
         } catch (HookException e) {
-            if (e.getCause() instanceof SimulatedServerException nobody) {
-                return passedOver(webhook, attributes, String.valueOf(nobody.getMessage()));
-            }
-            throw failed(webhook, "failed to call webhook: " + e.getMessage());
+            return e.whySimulated()
+                    .map(why -> passedOver(webhook, attributes, why))
+                    .orElseThrow(
+                            () -> failed(webhook, "failed to call webhook: " + e.getMessage()));
         } finally {
             WaitTime.waitedSince(start);
         }
