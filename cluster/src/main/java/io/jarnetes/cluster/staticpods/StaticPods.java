@@ -97,6 +97,13 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
 
     private List<Manifest> files = List.of();
     private List<Manifest> reviewed = List.of();
+
+    /** Whether the latest poll found other files than the one before, and so applied nothing. */
+    private boolean filesChanging;
+
+    /** The number of the last poll that has ended without having to wait for changing files. */
+    private volatile long lastSteadyPoll;
+
     private long probedNanos;
     private boolean hasUnconfirmedEdits;
     private boolean followsEdits = true;
@@ -196,22 +203,26 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
 
     /** Starts watching the manifests. Call it once all components have been started. */
     public void watch() {
-        repeat(
-                "manifests",
-                POLL_PERIOD,
-                () -> {
-                    polls.incrementAndGet();
-                    apply(changes());
-                    joins.offer(unusedMemberManifests());
-                });
+        repeat("manifests", POLL_PERIOD, this::poll);
         repeat("probes", PROBE_PERIOD, this::probe);
+    }
+
+    private void poll() {
+        // The previous poll counts even if it failed, or an unreadable folder would block waiters.
+        long previous = polls.getAndIncrement();
+        if (!filesChanging) {
+            lastSteadyPoll = previous;
+        }
+        filesChanging = false;
+        apply(changes());
+        joins.offer(unusedMemberManifests());
     }
 
     /** Waits until the edits that are on disk now have been applied. */
     public void awaitEdits() {
-        // Two whole polls must agree, and the start of a third shows that they have ended.
-        long enough = polls.get() + 3;
-        while (polls.get() < enough) {
+        // No fixed number of polls is enough: a later edit of any file puts off the earlier ones.
+        long started = polls.get();
+        while (lastSteadyPoll <= started) {
             if (!signal.pause(POLL_PERIOD.dividedBy(10))) {
                 return;
             }
@@ -245,7 +256,8 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
         List<Manifest> before = files;
         files = manifests.files();
         // Wait until two polls agree: an editor may empty or rename a file while saving it.
-        if (!followsEdits || !files.equals(before) || signal.isStopped()) {
+        filesChanging = !files.equals(before);
+        if (!followsEdits || filesChanging || signal.isStopped()) {
             return Map.of();
         }
         forgetRemovedMembers();
