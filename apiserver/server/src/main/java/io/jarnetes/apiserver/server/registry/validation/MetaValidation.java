@@ -101,13 +101,6 @@ public final class MetaValidation {
         labels(new Field(tree, field, errors));
     }
 
-    public static void annotations(
-            Map<String, String> annotations, String field, FieldErrors errors) {
-        ObjectNode tree = Trees.object();
-        annotations.forEach(tree::put);
-        annotations(new Field(tree, field, errors));
-    }
-
     /** Checks the metadata in the template of a claim, which has only labels and annotations. */
     public static void validateTemplate(Field metadata) {
         annotations(metadata.at("annotations"));

@@ -22,10 +22,6 @@ public final class NodeSelectorRules {
         validate(new Field(selector, at, errors));
     }
 
-    public static void term(JsonNode term, String at, boolean labelValues, FieldErrors errors) {
-        term(new Field(term, at, errors), labelValues);
-    }
-
     /**
      * @param labelValues whether values must have the form of label values
      */
