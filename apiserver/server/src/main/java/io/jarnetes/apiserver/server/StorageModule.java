@@ -23,7 +23,6 @@ import io.jarnetes.apiserver.server.registry.conversion.BuiltInConverter;
 import io.jarnetes.apiserver.server.registry.kinds.BuiltInRegistry;
 import io.jarnetes.apiserver.server.registry.managedfields.ManagedKinds;
 import io.jarnetes.apiserver.server.registry.managedfields.SchemaFieldManager;
-import io.jarnetes.apiserver.server.registry.pods.PodRules;
 import io.jarnetes.apiserver.server.registry.services.ServiceSettings;
 import io.jarnetes.apiserver.server.storage.Storage;
 import io.jarnetes.apiserver.server.storage.codec.VersionConverter;
@@ -176,7 +175,7 @@ interface StorageModule {
                         network.serviceRanges().stream().map(AddressRange::parse).toList(),
                         network.nodePortBase(),
                         network.nodePortCount()),
-                new PodRules(network.allowPrivileged()),
+                network.allowPrivileged(),
                 DefaultsCheck.with(codec));
     }
 

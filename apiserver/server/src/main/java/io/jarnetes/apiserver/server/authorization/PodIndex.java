@@ -51,7 +51,7 @@ public final class PodIndex implements Informer.StreamingSink {
     /** An unbound pod gives no node any rights, so only its metadata is read. */
     @Override
     public ObjectNode read(StoredObject pod) {
-        return !FieldLabels.value(pod, "spec.nodeName").isEmpty()
+        return !FieldLabels.text(pod, "spec.nodeName").isEmpty()
                 ? pod.treeWithoutManagedFields()
                 : Json.of("metadata", pod.metadata());
     }

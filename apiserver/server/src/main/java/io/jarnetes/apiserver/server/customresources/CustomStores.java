@@ -104,7 +104,7 @@ final class CustomStores {
                         definition.namespaced(),
                         version.status(),
                         KindTraits.CUSTOM,
-                        FieldLabels.declared(version.selectable()));
+                        FieldLabels.of(version.selectable()));
         GenericStore store =
                 new GenericStore(
                         info,

@@ -9,6 +9,7 @@ import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.GoQuote;
@@ -52,12 +53,16 @@ record CustomStrategy(CustomVersion version, EmbeddedObjects embedded, BooleanSu
     }
 
     @Override
-    public void validate(ObjectNode object, FieldErrors errors) {
+    public void validate(Field whole) {
+        ObjectNode object = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
         whole(object, null, errors);
     }
 
     @Override
-    public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
+    public void validateUpdate(Field whole, ObjectNode old) {
+        ObjectNode object = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
         whole(object, old, errors);
     }
 
@@ -71,7 +76,9 @@ record CustomStrategy(CustomVersion version, EmbeddedObjects embedded, BooleanSu
     }
 
     @Override
-    public void validateStatusUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
+    public void validateStatusUpdate(Field whole, ObjectNode old) {
+        ObjectNode object = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
         StructuralSchema status = version.schema().properties().get("status");
         if (status != null && object.has("status")) {
             // A status of null that replaces none counts as unchanged, so its error is tolerated.

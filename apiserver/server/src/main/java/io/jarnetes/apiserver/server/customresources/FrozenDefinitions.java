@@ -95,7 +95,7 @@ public final class FrozenDefinitions implements OpenApiDocuments {
     }
 
     public FieldLabels fieldLabels(ResourceDefinition custom) {
-        return FieldLabels.declared(version(custom).selectable());
+        return FieldLabels.of(version(custom).selectable());
     }
 
     /** A stored object as a client of this resource's version reads it. */

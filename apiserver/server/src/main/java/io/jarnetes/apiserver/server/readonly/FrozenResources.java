@@ -22,7 +22,7 @@ import io.jarnetes.apiserver.server.registry.Store;
 import io.jarnetes.apiserver.server.registry.conversion.BuiltInConverter;
 import io.jarnetes.apiserver.server.registry.generic.ScaleStore;
 import io.jarnetes.apiserver.server.registry.kinds.BuiltInRegistry;
-import io.jarnetes.apiserver.server.registry.selectors.FieldLabels;
+import io.jarnetes.apiserver.server.registry.kinds.Declarations;
 import io.jarnetes.apiserver.server.storage.StoredObject;
 import io.jarnetes.apiserver.server.storage.codec.StorageCodec;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
@@ -126,7 +126,9 @@ final class FrozenResources implements ServedResources, ServedResources.Snapshot
                 keys,
                 prefix(resource),
                 entry -> decode(storage, entry),
-                resource.custom() ? customs.fieldLabels(resource) : FieldLabels.of(name.toString()),
+                resource.custom()
+                        ? customs.fieldLabels(resource)
+                        : Declarations.of(resource).selectors(),
                 found);
     }
 
@@ -146,7 +148,7 @@ final class FrozenResources implements ServedResources, ServedResources.Snapshot
                                         : ScaleStore.show(
                                                 object,
                                                 ScaleStore.Replicas.USUAL,
-                                                BuiltInRegistry::podSelector)));
+                                                ScaleStore::podSelector)));
     }
 
     private record View(Store store, UnaryOperator<StoredObject> show) implements Store {

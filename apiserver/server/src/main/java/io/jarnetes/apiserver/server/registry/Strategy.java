@@ -1,20 +1,17 @@
 package io.jarnetes.apiserver.server.registry;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The part of reading and writing objects that is specific to a kind (upstream's {@code
- * RESTCreateStrategy}, {@code RESTUpdateStrategy} and {@code RESTDeleteStrategy}). Everything has a
- * default: a kind overrides only what it does differently. {@code GenericStore} handles metadata,
- * status and generation.
+ * RESTCreateStrategy}, {@code RESTUpdateStrategy} and {@code RESTDeleteStrategy}). Everything but
+ * the validation has a default: a kind overrides only what it does differently. {@code
+ * GenericStore} handles metadata, status and generation.
  */
 public interface Strategy {
-
-    /** A kind without special behaviour. */
-    Strategy PLAIN = new Strategy() {};
 
     /** Why new objects can't be created at the moment; null if they can. */
     default @Nullable String createRefusal() {
@@ -27,14 +24,20 @@ public interface Strategy {
     /** Restores the fields that this way of updating may not change. */
     default void prepareForUpdate(RequestContext context, ObjectNode object, ObjectNode old) {}
 
-    /** Checks the object's own fields; its metadata has been checked already. */
-    default void validate(ObjectNode object, FieldErrors errors) {}
+    /** Prepares a write to {@code status}, once the spec has been restored. */
+    default void prepareForStatusUpdate(
+            RequestContext context, ObjectNode object, ObjectNode old) {}
 
-    /** Checks a change; {@link #validate} is called for the new state, too. */
-    default void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {}
+    /** Checks a new object's own fields; its metadata has been checked already. */
+    void validate(Field object);
+
+    /** Checks a changed object; by default, with the rules for a new one. */
+    default void validateUpdate(Field object, ObjectNode old) {
+        validate(object);
+    }
 
     /** Checks a change of only the status. */
-    default void validateStatusUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {}
+    default void validateStatusUpdate(Field object, ObjectNode old) {}
 
     /** Warnings about deprecated or suspicious fields; {@code old} is null on create. */
     default List<String> warnings(ObjectNode object, @Nullable ObjectNode old) {

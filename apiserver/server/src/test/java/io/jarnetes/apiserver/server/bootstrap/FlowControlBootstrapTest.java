@@ -17,7 +17,6 @@ import io.jarnetes.apiserver.server.registry.kinds.BuiltInRegistry;
 import io.jarnetes.apiserver.server.registry.managedfields.BuiltInKinds;
 import io.jarnetes.apiserver.server.registry.managedfields.SchemaFieldManager;
 import io.jarnetes.apiserver.server.registry.managedfields.ServerSideApply;
-import io.jarnetes.apiserver.server.registry.pods.PodRules;
 import io.jarnetes.apiserver.server.registry.services.ServiceSettings;
 import io.jarnetes.apiserver.server.storage.FakeEtcdKv;
 import io.jarnetes.apiserver.server.storage.Storage;
@@ -70,7 +69,7 @@ class FlowControlBootstrapTest {
                         new BuiltInConverter(codec),
                         3600,
                         ServiceSettings.of(List.of("10.0.0.0/24")),
-                        new PodRules(true),
+                        true,
                         SchemaCheck.NONE);
         seeder = new Seeder(registry, Runnable::run);
         ServerSideApply applier =

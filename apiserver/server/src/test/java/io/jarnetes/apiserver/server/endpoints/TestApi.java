@@ -27,7 +27,6 @@ import io.jarnetes.apiserver.server.registry.kinds.BuiltInRegistry;
 import io.jarnetes.apiserver.server.registry.managedfields.BuiltInKinds;
 import io.jarnetes.apiserver.server.registry.managedfields.SchemaFieldManager;
 import io.jarnetes.apiserver.server.registry.managedfields.ServerSideApply;
-import io.jarnetes.apiserver.server.registry.pods.PodRules;
 import io.jarnetes.apiserver.server.registry.services.ServiceSettings;
 import io.jarnetes.apiserver.server.storage.Storage;
 import io.jarnetes.apiserver.server.storage.etcd.EtcdKv;
@@ -95,7 +94,7 @@ final class TestApi implements AutoCloseable {
                         new BuiltInConverter(codec),
                         3600,
                         ServiceSettings.of(List.of("10.0.0.0/24")),
-                        new PodRules(true),
+                        true,
                         SchemaCheck.NONE);
         handler =
                 new ResourceHandler(

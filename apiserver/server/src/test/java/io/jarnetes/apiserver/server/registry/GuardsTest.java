@@ -20,7 +20,6 @@ import io.jarnetes.apiserver.server.registry.definitions.SchemaCheck;
 import io.jarnetes.apiserver.server.registry.generic.GenericStore;
 import io.jarnetes.apiserver.server.registry.kinds.BuiltInRegistry;
 import io.jarnetes.apiserver.server.registry.managedfields.SchemaFieldManager;
-import io.jarnetes.apiserver.server.registry.pods.PodRules;
 import io.jarnetes.apiserver.server.registry.pods.PodWarnings;
 import io.jarnetes.apiserver.server.registry.services.ServiceSettings;
 import io.jarnetes.apiserver.server.storage.FakeEtcdKv;
@@ -101,7 +100,7 @@ class GuardsTest {
                                         AddressRange.parse("fd00::/112")),
                                 30_000,
                                 1),
-                        new PodRules(true),
+                        true,
                         SchemaCheck.NONE);
     }
 

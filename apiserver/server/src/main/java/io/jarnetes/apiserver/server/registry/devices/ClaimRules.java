@@ -5,9 +5,7 @@ import static io.jarnetes.apiserver.server.registry.devices.DeviceParts.list;
 import static io.jarnetes.apiserver.server.registry.devices.DeviceParts.part;
 import static io.jarnetes.apiserver.server.registry.devices.DeviceParts.set;
 
-import io.jarnetes.apiserver.server.registry.pods.PodParts;
 import io.jarnetes.apiserver.server.registry.validation.Field;
-import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.HashSet;
@@ -24,36 +22,12 @@ public final class ClaimRules {
 
     private ClaimRules() {}
 
-    public static void deviceClass(Field object) {
-        Field spec = object.at("spec");
-        list(spec.at("selectors"), MAX_ITEMS, DeviceSelectors::validate);
-        list(spec.at("config"), MAX_ITEMS, DeviceParts::config);
-        Field resource = spec.at("extendedResourceName");
-        if (resource.set() && !PodParts.isExtended(resource.text())) {
-            resource.invalid("must be a valid extended resource name");
-        }
-    }
-
-    public static void template(Field template) {
-        MetaValidation.validateTemplate(template.at("spec").at("metadata"));
-        claim(template.at("spec"));
-    }
-
-    public static void templateUpdate(Field template, JsonNode old) {
-        template(template);
-        template.at("spec").unchanged(old.path("spec"), "resource.v1.ResourceClaimTemplateSpec");
-    }
-
     public static void claim(Field claim) {
         Field devices = claim.at("spec").at("devices");
         Set<String> names = requestNames(claim.value());
         set(devices.at("requests"), MAX_ITEMS, "name", ClaimRules::request);
         list(devices.at("constraints"), MAX_ITEMS, each -> constraint(each, names));
         list(devices.at("config"), MAX_ITEMS, each -> config(each, names));
-    }
-
-    public static void claimUpdate(Field claim, JsonNode old) {
-        claim.at("spec").unchanged(old.path("spec"), "resource.v1.ResourceClaimSpec");
     }
 
     /** {@code REQUEST} and {@code REQUEST/ALTERNATIVE} for all requests of a claim. */

@@ -5,6 +5,10 @@ import static io.jarnetes.apiserver.server.registry.devices.DeviceParts.list;
 import static io.jarnetes.apiserver.server.registry.devices.DeviceParts.part;
 import static io.jarnetes.apiserver.server.registry.devices.DeviceParts.set;
 
+import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.declaration.Declaration;
+import io.jarnetes.apiserver.server.registry.generic.KindTraits.Generation;
+import io.jarnetes.apiserver.server.registry.selectors.FieldLabels;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.NodeSelectorRules;
 import io.jarnetes.apiserver.server.registry.volumes.VolumeDrivers;
@@ -14,10 +18,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /** ResourceSlices, in which drivers publish devices and the nodes that reach them. */
-public final class SliceRules {
+public final class SliceRules implements Strategy {
+
+    public static final Declaration KIND =
+            Declaration.of("resource.k8s.io", "resourceslices")
+                    .generation(Generation.SPEC)
+                    .returnsDeleted()
+                    .disabled(
+                            "spec.devices.*.attributes.*.bools|ints|strings|versions",
+                            "spec.devices.*.nodeAllocatableResourceMappings")
+                    .disabledCountAsChanges()
+                    .selectors(FieldLabels.of("spec.driver", "spec.nodeName"))
+                    .strategy(_ -> new SliceRules());
 
     private static final int MAX_DEVICES = 128;
     private static final int MAX_COMPLEX_DEVICES = 64;
@@ -29,12 +45,14 @@ public final class SliceRules {
 
     private SliceRules() {}
 
-    public static void slice(Field slice) {
-        sliceUpdate(slice, slice.value());
+    @Override
+    public void validate(Field slice) {
+        validateUpdate(slice, (ObjectNode) slice.value());
     }
 
     /** A node may write the slices that name it, so a slice can't move to another one. */
-    public static void sliceUpdate(Field slice, JsonNode old) {
+    @Override
+    public void validateUpdate(Field slice, ObjectNode old) {
         Field spec = slice.at("spec");
         VolumeDrivers.csiName(spec.at("driver"));
         pool(spec.at("pool"));
@@ -155,7 +173,8 @@ public final class SliceRules {
                 });
     }
 
-    public static List<String> warnings(JsonNode slice) {
+    @Override
+    public List<String> warnings(ObjectNode slice, @Nullable ObjectNode old) {
         String driver = Trees.text(slice, "spec", "driver");
         return driver.equals(driver.toLowerCase(Locale.ROOT))
                 ? List.of()

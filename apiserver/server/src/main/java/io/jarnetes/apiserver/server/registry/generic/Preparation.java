@@ -9,6 +9,7 @@ import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.SentMetadata;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.generic.KindTraits.Generation;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.apiserver.server.tree.Semantic;
@@ -82,18 +83,16 @@ final class Preparation {
         if (generation != Generation.NONE && generation != Generation.RAISED) {
             Meta.of(object).put("generation", 1);
         }
-        DisabledFields.drop(info.resource(), object, null);
+        info.traits().disabled().drop(object, null);
         strategy.prepareForCreate(context, object);
-        FieldErrors errors = new FieldErrors();
+        Field whole = Field.of(object, new FieldErrors());
         MetadataRules metadata = info.traits().metadata();
-        MetaValidation.prefix(object, metadata.prefix(), errors);
-        MetaValidation.validate(object, info.namespaced(), metadata.name(), errors);
-        validateFinalizers(object, errors);
+        MetaValidation.prefix(whole, metadata.prefix());
+        MetaValidation.validate(whole, info.namespaced(), metadata.name());
+        validateFinalizers(whole);
         NewExpressions.limit(
-                environment.version().minCompatibility(),
-                null,
-                () -> strategy.validate(object, errors));
-        refuse(object, errors);
+                environment.version().minCompatibility(), null, () -> strategy.validate(whole));
+        refuse(object, whole.errors());
         strategy.warnings(object, null).forEach(context.warnings());
     }
 
@@ -107,26 +106,26 @@ final class Preparation {
         if (info.hasStatus()) {
             Meta.copyField(old, object, "status");
         }
-        if (DisabledFields.countAsChanges(info.resource())) {
+        if (info.traits().disabled().countAsChanges()) {
             raiseGeneration(object, old);
         }
-        DisabledFields.drop(info.resource(), object, old);
+        info.traits().disabled().drop(object, old);
         strategy.prepareForUpdate(context, object, old);
         raiseGeneration(object, old);
         finishUpdate(context, object, old, this::validateUpdate);
         strategy.warnings(object, old).forEach(context.warnings());
     }
 
-    private void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
+    private void validateUpdate(Field object, ObjectNode old) {
         if (info.traits().metadata().prefixInUpdates()) {
-            MetaValidation.prefix(object, info.traits().metadata().prefix(), errors);
+            MetaValidation.prefix(object, info.traits().metadata().prefix());
         }
-        strategy.validateUpdate(object, old, errors);
+        strategy.validateUpdate(object, old);
     }
 
-    private void validateFinalizers(ObjectNode object, FieldErrors errors) {
+    private void validateFinalizers(Field object) {
         if (!info.traits().metadata().anyFinalizer()) {
-            MetaValidation.validateFinalizers(object, errors);
+            MetaValidation.validateFinalizers(object);
         }
     }
 
@@ -134,17 +133,17 @@ final class Preparation {
     void finishUpdate(RequestContext context, ObjectNode object, ObjectNode old, UpdateRules own) {
         keepSystemFields(Meta.of(object), Meta.of(old));
         UpdateRules rules =
-                (now, before, found) -> {
-                    MetaValidation.validateUpdate(now, before, found);
-                    validateFinalizers(now, found);
+                (now, before) -> {
+                    MetaValidation.validateUpdate(now, before);
+                    validateFinalizers(now);
                     NewExpressions.limit(
                             environment.version().minCompatibility(),
                             before,
-                            () -> own.validate(now, before, found));
+                            () -> own.validate(now, before));
                 };
         FieldErrors errors = new FieldErrors();
         (info.traits().keepsStoredErrors() ? rules.onlyNewErrors() : rules)
-                .validate(object, old, errors);
+                .validate(Field.of(object, errors), old);
         errors.warnings().forEach(context.warnings());
         refuse(object, errors);
     }

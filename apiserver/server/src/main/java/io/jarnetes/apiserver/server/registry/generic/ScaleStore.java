@@ -12,6 +12,7 @@ import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
 import io.jarnetes.apiserver.server.storage.StoredObject;
 import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.kubemodel.LabelSelector;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
 import java.util.function.Function;
@@ -224,5 +225,13 @@ public final class ScaleStore implements Store {
             hook.validate(
                     object == null ? null : scaleOf(object), old == null ? null : scaleOf(old));
         }
+    }
+
+    /** The selector of a workload, as its Scale shows it. */
+    public static String podSelector(ObjectNode workload) {
+        JsonNode selector = workload.path("spec").path("selector");
+        return workload.path("kind").asString("").equals("ReplicationController")
+                ? LabelSelector.ofLabels(selector).toString()
+                : LabelSelector.of(selector).toString();
     }
 }

@@ -26,9 +26,9 @@ public final class Selectors {
     static Selection selection(
             ResourceInfo info, ResourceStorage storage, String namespace, ListOptions options) {
         try {
+            FieldLabels known = info.fieldLabels();
             LabelSelector labels = LabelSelectorParser.parse(options.labelSelector());
-            FieldSelector fields =
-                    info.fieldLabels().check(FieldSelector.parse(options.fieldSelector()));
+            FieldSelector fields = known.check(FieldSelector.parse(options.fieldSelector()));
             String name = fields.exactly("metadata.name");
             String inNamespace = fields.exactly("metadata.namespace");
             String space = namespace;
@@ -37,15 +37,16 @@ public final class Selectors {
             }
             if (name != null && !name.isEmpty() && (!info.namespaced() || !space.isEmpty())) {
                 FieldSelector rest = fields.without("metadata.name");
-                return selection(storage, storage.key(space, name), true, labels, rest);
+                return selection(known, storage, storage.key(space, name), true, labels, rest);
             }
-            return selection(storage, storage.prefix(space), false, labels, fields);
+            return selection(known, storage, storage.prefix(space), false, labels, fields);
         } catch (SelectorException e) {
             throw ApiException.badRequest(String.valueOf(e.getMessage()));
         }
     }
 
     private static Selection selection(
+            FieldLabels known,
             ResourceStorage storage,
             String key,
             boolean exact,
@@ -54,13 +55,12 @@ public final class Selectors {
         FieldSelector own = fields.without("metadata.name").without("metadata.namespace");
         if (storage.converts() && !own.isEverything()) {
             // Each version of a custom resource has its own fields.
-            return new Selection(key, exact, filter(labels, FieldSelector.EVERYTHING))
+            return new Selection(key, exact, filter(known, labels, FieldSelector.EVERYTHING))
                     .afterConversion(object ->
-                            fields.matches(
-                                    field -> storage.field(object, field, FieldLabels::value)));
+                            fields.matches(field -> storage.field(object, field, known::value)));
         }
         Selection.Field node = exact ? null : node(fields.exactly(NODE));
-        return new Selection(key, exact, filter(labels, fields), node);
+        return new Selection(key, exact, filter(known, labels, fields), node);
     }
 
     /**
@@ -70,7 +70,7 @@ public final class Selectors {
     private static Selection.@Nullable Field node(@Nullable String name) {
         return name == null
                 ? null
-                : new Selection.Field(object -> FieldLabels.value(object, NODE), name);
+                : new Selection.Field(object -> FieldLabels.text(object, NODE), name);
     }
 
     /**
@@ -82,6 +82,7 @@ public final class Selectors {
         try {
             Predicate<StoredObject> filter =
                     filter(
+                            known,
                             LabelSelectorParser.parse(options.labelSelector()),
                             known.check(FieldSelector.parse(options.fieldSelector())));
             return filter == null ? _ -> true : filter;
@@ -91,16 +92,12 @@ public final class Selectors {
     }
 
     private static @Nullable Predicate<StoredObject> filter(
-            LabelSelector labels, FieldSelector fields) {
+            FieldLabels known, LabelSelector labels, FieldSelector fields) {
         if (labels.isEverything() && fields.isEverything()) {
             return null;
         }
-        Predicate<StoredObject> byFields = fieldFilter(fields);
         return object ->
-                (labels.isEverything() || labels.matches(object.labels())) && byFields.test(object);
-    }
-
-    private static Predicate<StoredObject> fieldFilter(FieldSelector fields) {
-        return object -> fields.matches(field -> FieldLabels.value(object, field));
+                (labels.isEverything() || labels.matches(object.labels()))
+                        && fields.matches(field -> known.value(object, field));
     }
 }

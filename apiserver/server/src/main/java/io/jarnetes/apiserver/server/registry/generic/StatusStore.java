@@ -45,9 +45,29 @@ public final class StatusStore implements Store {
         this.rules = rules;
     }
 
-    /** {@code status}: keeps everything except metadata and status as it is stored. */
-    public static StatusStore status(GenericStore store) {
-        return new StatusStore(store, "status", (context, object, old) -> keepBody(object, old));
+    /**
+     * The subresource {@code status}, which changes only the status and the metadata.
+     *
+     * @param kept the metadata that it can't change either, such as {@code metadata.labels}
+     */
+    public static StatusStore status(GenericStore store, List<String> kept) {
+        return new StatusStore(
+                store,
+                "status",
+                (context, object, old) -> {
+                    keepBody(object, old);
+                    for (String path : kept) {
+                        if (path.equals("metadata")) {
+                            keepMetadata(object, old);
+                        } else {
+                            Meta.copyField(
+                                    Meta.of(old),
+                                    Meta.of(object),
+                                    path.substring("metadata.".length()));
+                        }
+                    }
+                    store.strategy().prepareForStatusUpdate(context, object, old);
+                });
     }
 
     /** Restores all but the status and the record of who wrote it. */
@@ -73,7 +93,7 @@ public final class StatusStore implements Store {
     }
 
     /** Restores all fields except metadata and status. */
-    public static void keepBody(ObjectNode object, ObjectNode old) {
+    private static void keepBody(ObjectNode object, ObjectNode old) {
         List<String> names = new ArrayList<>(object.propertyNames());
         names.stream().filter(name -> !NOT_BODY.contains(name)).forEach(object::remove);
         for (String name : old.propertyNames()) {
@@ -106,7 +126,7 @@ public final class StatusStore implements Store {
     private void before(RequestContext context, ObjectNode object, ObjectNode old) {
         Meta.copyField(Meta.of(old), Meta.of(object), "generation");
         restriction.apply(context, object, old);
-        DisabledFields.drop(resource(), object, old);
+        store.info().traits().disabled().drop(object, old);
         store.preparation().finishUpdate(context, object, old, rules);
         store.preparation().restoreDefaults(object);
         if (subresource.equals("status")) {

@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ObjectNode;
 @FunctionalInterface
 public interface UpdateRules {
 
-    void validate(ObjectNode object, ObjectNode old, FieldErrors errors);
+    void validate(Field object, ObjectNode old);
 
     /**
      * These rules without the errors that the stored object has, too. Rules get stricter over time,
@@ -18,15 +18,16 @@ public interface UpdateRules {
      * Errors that come from the server's flags always count.
      */
     default UpdateRules onlyNewErrors() {
-        return (object, old, errors) -> {
+        return (object, old) -> {
+            FieldErrors errors = object.errors();
             FieldErrors found = new FieldErrors();
-            validate(object, old, found);
+            validate(Field.of(object.value(), found), old);
             found.warnings().forEach(errors::warn);
             if (found.isEmpty()) {
                 return;
             }
             FieldErrors stored = new FieldErrors();
-            validate(old, old, stored);
+            validate(Field.of(old, stored), old);
             List<FieldError> excused =
                     stored.all().stream()
                             .filter(error -> !error.detail().endsWith(Field.BY_POLICY))

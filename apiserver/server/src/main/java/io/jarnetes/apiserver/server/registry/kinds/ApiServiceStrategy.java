@@ -3,8 +3,10 @@ package io.jarnetes.apiserver.server.registry.kinds;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.declaration.Declaration;
 import io.jarnetes.apiserver.server.registry.rules.ApiServiceRules;
 import io.jarnetes.apiserver.server.registry.validation.Field;
+import io.jarnetes.apiserver.server.registry.validation.NameRule;
 import java.util.List;
 import java.util.function.Supplier;
 import tools.jackson.databind.node.ObjectNode;
@@ -13,25 +15,30 @@ import tools.jackson.databind.node.ObjectNode;
  * APIServices: those that this server serves itself are available as soon as they are created, as
  * in upstream's kube-aggregator.
  */
-final class ApiServiceStrategy implements Strategy {
+public final class ApiServiceStrategy implements Strategy {
+
+    public static final Declaration KIND =
+            Declaration.of("apiregistration.k8s.io", "apiservices")
+                    .names(NameRule.PATH_SEGMENT)
+                    .anyFinalizer()
+                    .conditionalUpdate()
+                    .statusKeeps("metadata")
+                    .strategy(with -> new ApiServiceStrategy(with.environment()::now));
 
     private final Supplier<String> now;
 
     /**
      * @param now returns the current time in the form of {@code metav1.Time}
      */
-    ApiServiceStrategy(Supplier<String> now) {
+    private ApiServiceStrategy(Supplier<String> now) {
         this.now = now;
     }
 
     @Override
-    public void validate(ObjectNode service, FieldErrors errors) {
+    public void validate(Field whole) {
+        ObjectNode service = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
         ApiServiceRules.validate(service, errors);
-    }
-
-    @Override
-    public void validateUpdate(ObjectNode service, ObjectNode old, FieldErrors errors) {
-        validate(service, errors);
     }
 
     @Override
@@ -50,7 +57,9 @@ final class ApiServiceStrategy implements Strategy {
     }
 
     @Override
-    public void validateStatusUpdate(ObjectNode service, ObjectNode old, FieldErrors errors) {
+    public void validateStatusUpdate(Field whole, ObjectNode old) {
+        ObjectNode service = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
         for (Field condition : Field.of(service, errors).at("status").at("conditions").items()) {
             condition.at("status").is(List.of("True", "False", "Unknown"));
         }

@@ -18,12 +18,12 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code bindings} and {@code pods/binding}: assigns a pod to a node. */
-final class BindingStore implements Store {
+public final class BindingStore implements Store {
 
     private final GroupResource resource;
     private final GenericStore pods;
 
-    BindingStore(GroupResource resource, GenericStore pods) {
+    public BindingStore(GroupResource resource, GenericStore pods) {
         this.resource = resource;
         this.pods = pods;
     }

@@ -46,13 +46,10 @@ final class CertificateConditions {
         };
     }
 
-    static StatusStore.Restriction status(Supplier<String> now) {
-        return (context, request, old) -> {
-            Meta.copyField(old, request, "spec");
-            DECISIONS.forEach(type -> keep(request, old, type));
-            stamp(request, old, now.get());
-            check(request, old, false);
-        };
+    static void restrictStatus(ObjectNode request, ObjectNode old, String now) {
+        DECISIONS.forEach(type -> keep(request, old, type));
+        stamp(request, old, now);
+        check(request, old, false);
     }
 
     private static List<JsonNode> of(ObjectNode request, String type) {

@@ -3,7 +3,11 @@ package io.jarnetes.apiserver.server.registry.kinds;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.declaration.Declaration;
+import io.jarnetes.apiserver.server.registry.generic.StatusStore;
+import io.jarnetes.apiserver.server.registry.selectors.FieldLabels;
 import io.jarnetes.apiserver.server.registry.validation.Field;
+import io.jarnetes.apiserver.server.registry.validation.NameRule;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
@@ -14,13 +18,31 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * CertificateSigningRequests: the requestor is the authenticated user, and can't be changed later.
  */
-final class CertificateStrategy implements Strategy {
+public final class CertificateStrategy implements Strategy {
+
+    public static final Declaration KIND =
+            Declaration.of("certificates.k8s.io", "certificatesigningrequests")
+                    .names(NameRule.PATH_SEGMENT)
+                    .selectors(FieldLabels.of("spec.signerName"))
+                    .notOwned("", "spec", "status")
+                    .notOwned("status", "spec", "status.conditions")
+                    .notOwned("approval", "spec", "status.certificate")
+                    .subresource(
+                            "approval",
+                            (store, with) ->
+                                    new StatusStore(
+                                            store,
+                                            "approval",
+                                            CertificateConditions.approval(
+                                                    with.environment()::now)))
+                    .strategy(with -> new CertificateStrategy(with.environment()::now));
 
     private static final int MAX_DOMAIN_BYTES = 253;
     private static final int MAX_SIGNER_BYTES = 571;
@@ -50,6 +72,17 @@ final class CertificateStrategy implements Strategy {
                     "signing",
                     "timestamping");
 
+    private final Supplier<String> now;
+
+    private CertificateStrategy(Supplier<String> now) {
+        this.now = now;
+    }
+
+    @Override
+    public void prepareForStatusUpdate(RequestContext context, ObjectNode request, ObjectNode old) {
+        CertificateConditions.restrictStatus(request, old, now.get());
+    }
+
     @Override
     public void prepareForCreate(RequestContext context, ObjectNode request) {
         ObjectNode spec = Trees.child(request, "spec");
@@ -63,7 +96,9 @@ final class CertificateStrategy implements Strategy {
     }
 
     @Override
-    public void validate(ObjectNode request, FieldErrors errors) {
+    public void validate(Field whole) {
+        ObjectNode request = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
         JsonNode spec = request.path("spec");
         try {
             SigningRequests.read(spec.path("request").asString(""));
@@ -151,4 +186,8 @@ final class CertificateStrategy implements Strategy {
         }
         return List.of();
     }
+
+    /** An update changes only the metadata. */
+    @Override
+    public void validateUpdate(Field request, ObjectNode old) {}
 }

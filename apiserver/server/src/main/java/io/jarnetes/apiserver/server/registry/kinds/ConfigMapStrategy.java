@@ -4,6 +4,8 @@ import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.declaration.Declaration;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.nio.charset.StandardCharsets;
@@ -13,12 +15,19 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** ConfigMaps: keys, size, immutability. */
-final class ConfigMapStrategy implements Strategy {
+public final class ConfigMapStrategy implements Strategy {
+
+    public static final Declaration KIND =
+            Declaration.of("", "configmaps")
+                    .prefixInUpdates()
+                    .strategy(_ -> new ConfigMapStrategy());
 
     private static final int MAX_BYTES = 1024 * 1024;
 
     @Override
-    public void validate(ObjectNode map, FieldErrors errors) {
+    public void validate(Field whole) {
+        ObjectNode map = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
         long bytes = 0;
         for (Map.Entry<String, JsonNode> each : map.path("data").properties()) {
             String key = each.getKey();
@@ -47,9 +56,11 @@ final class ConfigMapStrategy implements Strategy {
     }
 
     @Override
-    public void validateUpdate(ObjectNode map, ObjectNode old, FieldErrors errors) {
+    public void validateUpdate(Field whole, ObjectNode old) {
+        ObjectNode map = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
         Immutability.check(map, old, List.of("data", "binaryData"), errors);
         MetaValidation.validateAgain(map, errors);
-        validate(map, errors);
+        validate(whole);
     }
 }

@@ -3,9 +3,12 @@ package io.jarnetes.apiserver.server.registry.kinds;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.declaration.Declaration;
 import io.jarnetes.apiserver.server.registry.definitions.DefinitionRules;
 import io.jarnetes.apiserver.server.registry.definitions.SchemaCheck;
 import io.jarnetes.apiserver.server.registry.definitions.SchemaFormats;
+import io.jarnetes.apiserver.server.registry.generic.KindTraits.Generation;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
@@ -20,7 +23,17 @@ import tools.jackson.databind.node.ObjectNode;
  * CustomResourceDefinitions: a deleted one stays, with the condition Terminating, until its
  * instances are gone.
  */
-final class DefinitionStrategy implements Strategy {
+public final class DefinitionStrategy implements Strategy {
+
+    public static final Declaration KIND =
+            Declaration.of("apiextensions.k8s.io", "customresourcedefinitions")
+                    .anyFinalizer()
+                    .generation(Generation.SPEC)
+                    .conditionalUpdate()
+                    // The validation has finer rules for what a stored definition may keep.
+                    .refusesStoredErrors()
+                    .strategy(with ->
+                            new DefinitionStrategy(with.environment()::now, with.defaults()));
 
     private static final String CLEANUP = "customresourcecleanup.apiextensions.k8s.io";
 
@@ -31,7 +44,7 @@ final class DefinitionStrategy implements Strategy {
      * @param now returns the current time in the form of {@code metav1.Time}
      * @param defaults checks the default values of schemas
      */
-    DefinitionStrategy(Supplier<String> now, SchemaCheck defaults) {
+    private DefinitionStrategy(Supplier<String> now, SchemaCheck defaults) {
         this.now = now;
         this.defaults = defaults;
     }
@@ -73,18 +86,24 @@ final class DefinitionStrategy implements Strategy {
     }
 
     @Override
-    public void validate(ObjectNode definition, FieldErrors errors) {
+    public void validate(Field whole) {
+        ObjectNode definition = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
         DefinitionRules.validate(definition, null, defaults, errors);
     }
 
     @Override
-    public void validateUpdate(ObjectNode definition, ObjectNode old, FieldErrors errors) {
+    public void validateUpdate(Field whole, ObjectNode old) {
+        ObjectNode definition = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
         DefinitionRules.validate(definition, old, defaults, errors);
         DefinitionRules.validateUpdate(definition, old, errors);
     }
 
     @Override
-    public void validateStatusUpdate(ObjectNode definition, ObjectNode old, FieldErrors errors) {
+    public void validateStatusUpdate(Field whole, ObjectNode old) {
+        ObjectNode definition = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
         DefinitionRules.validateStatus(definition, errors);
     }
 

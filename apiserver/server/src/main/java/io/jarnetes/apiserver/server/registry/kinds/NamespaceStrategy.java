@@ -3,8 +3,12 @@ package io.jarnetes.apiserver.server.registry.kinds;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.declaration.Declaration;
+import io.jarnetes.apiserver.server.registry.generic.StatusStore;
+import io.jarnetes.apiserver.server.registry.selectors.FieldLabels;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
+import io.jarnetes.apiserver.server.registry.validation.NameRule;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
@@ -13,7 +17,24 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Namespaces: new ones are Active, finalizers are in the spec, and deletion has two steps. */
-final class NamespaceStrategy implements Strategy {
+public final class NamespaceStrategy implements Strategy {
+
+    public static final Declaration KIND =
+            Declaration.of("", "namespaces")
+                    .names(NameRule.LABEL)
+                    .prefixInUpdates()
+                    .returnsDeleted()
+                    .selectors(FieldLabels.of("status.phase"))
+                    .notOwned("finalize", "status")
+                    .subresource(
+                            "finalize",
+                            (store, _) ->
+                                    new StatusStore(
+                                            store,
+                                            "finalize",
+                                            NamespaceStrategy::restrictFinalize,
+                                            NamespaceStrategy::validateFinalize))
+                    .strategy(_ -> new NamespaceStrategy());
 
     private static final String FINALIZER = "kubernetes";
     private static final String NAME_LABEL = "kubernetes.io/metadata.name";
@@ -43,12 +64,15 @@ final class NamespaceStrategy implements Strategy {
     }
 
     /** {@code namespaces/finalize}: takes spec.finalizers from the request, but not the status. */
-    static void restrictFinalize(RequestContext context, ObjectNode namespace, ObjectNode old) {
+    private static void restrictFinalize(
+            RequestContext context, ObjectNode namespace, ObjectNode old) {
         Meta.copyField(old, namespace, "status");
     }
 
     @Override
-    public void validateStatusUpdate(ObjectNode namespace, ObjectNode old, FieldErrors errors) {
+    public void validateStatusUpdate(Field whole, ObjectNode old) {
+        ObjectNode namespace = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
         String phase = namespace.path("status").path("phase").asString("");
         String wanted = Meta.deleting(namespace) ? "Terminating" : "Active";
         if (!phase.equals(wanted)) {
@@ -63,17 +87,15 @@ final class NamespaceStrategy implements Strategy {
     }
 
     @Override
-    public void validate(ObjectNode namespace, FieldErrors errors) {
+    public void validate(Field whole) {
+        ObjectNode namespace = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
         Field finalizers = Field.of(namespace, errors).at("spec").at("finalizers");
         finalizers.items().forEach(each -> finalizer(each.called(finalizers.path())));
     }
 
-    static void validateFinalize(ObjectNode namespace, ObjectNode old, FieldErrors errors) {
-        Field.of(namespace, errors)
-                .at("spec")
-                .at("finalizers")
-                .items()
-                .forEach(NamespaceStrategy::finalizer);
+    private static void validateFinalize(Field namespace, ObjectNode old) {
+        namespace.at("spec").at("finalizers").items().forEach(NamespaceStrategy::finalizer);
     }
 
     private static void finalizer(Field name) {

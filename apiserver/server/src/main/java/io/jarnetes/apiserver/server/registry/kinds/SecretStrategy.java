@@ -4,7 +4,10 @@ import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.declaration.Declaration;
+import io.jarnetes.apiserver.server.registry.selectors.FieldLabels;
 import io.jarnetes.apiserver.server.registry.validation.EmbeddedJson;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
@@ -18,7 +21,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Secrets: keys, sizes, types, immutability. */
-final class SecretStrategy implements Strategy {
+public final class SecretStrategy implements Strategy {
+
+    public static final Declaration KIND =
+            Declaration.of("", "secrets")
+                    .prefixInUpdates()
+                    .selectors(FieldLabels.of("type"))
+                    .strategy(_ -> new SecretStrategy());
 
     private static final int MAX_BYTES = 1024 * 1024;
 
@@ -57,7 +66,9 @@ final class SecretStrategy implements Strategy {
     }
 
     @Override
-    public void validate(ObjectNode secret, FieldErrors errors) {
+    public void validate(Field whole) {
+        ObjectNode secret = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
         long bytes = 0;
         for (Map.Entry<String, JsonNode> each : secret.path("data").properties()) {
             errors.invalid(
@@ -120,11 +131,13 @@ final class SecretStrategy implements Strategy {
     }
 
     @Override
-    public void validateUpdate(ObjectNode secret, ObjectNode old, FieldErrors errors) {
+    public void validateUpdate(Field whole, ObjectNode old) {
+        ObjectNode secret = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
         if (!secret.path("type").asString("").equals(old.path("type").asString(""))) {
             errors.invalid("type", secret.path("type"), "field is immutable");
         }
         Immutability.check(secret, old, List.of("data"), errors);
-        validate(secret, errors);
+        validate(whole);
     }
 }

@@ -2,6 +2,8 @@ package io.jarnetes.apiserver.server.registry.kinds;
 
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.declaration.Declaration;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
@@ -9,7 +11,13 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /** ServiceAccounts: references to secrets have only a name, so they stay in the namespace. */
-final class ServiceAccountStrategy implements Strategy {
+public final class ServiceAccountStrategy implements Strategy {
+
+    public static final Declaration KIND =
+            Declaration.of("", "serviceaccounts")
+                    .prefixInUpdates()
+                    .returnsDeleted()
+                    .strategy(_ -> new ServiceAccountStrategy());
 
     private static final String ENFORCE = "kubernetes.io/enforce-mountable-secrets";
 
@@ -22,6 +30,10 @@ final class ServiceAccountStrategy implements Strategy {
     public void prepareForUpdate(RequestContext context, ObjectNode account, ObjectNode old) {
         prepareForCreate(context, account);
     }
+
+    /** Upstream checks only the metadata. */
+    @Override
+    public void validate(Field account) {}
 
     @Override
     public List<String> warnings(ObjectNode account, @Nullable ObjectNode old) {

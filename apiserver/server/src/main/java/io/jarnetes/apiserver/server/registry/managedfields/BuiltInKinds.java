@@ -1,16 +1,29 @@
 package io.jarnetes.apiserver.server.registry.managedfields;
 
 import io.jarnetes.apiserver.schema.GroupVersionKind;
+import io.jarnetes.apiserver.schema.ResourceDefinition;
+import io.jarnetes.apiserver.schema.ResourceTable;
 import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.schema.conversion.Conversion;
 import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.server.registry.declaration.Declaration;
+import io.jarnetes.apiserver.server.registry.kinds.Declarations;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The built-in kinds, for the tracking of managers. */
 public final class BuiltInKinds implements ManagedKinds {
+
+    private static final Map<GroupVersionKind, Declaration> DECLARED =
+            ResourceTable.known().all().stream()
+                    .filter(ResourceDefinition::isStored)
+                    .collect(
+                            Collectors.toUnmodifiableMap(
+                                    ResourceDefinition::gvk, Declarations::of));
 
     private final Schema schema;
     private final Conversion conversion;
@@ -27,40 +40,10 @@ public final class BuiltInKinds implements ManagedKinds {
 
     @Override
     public List<String> ignored(GroupVersionKind kind, String subresource) {
-        return switch (subresource) {
-            case "" ->
-                    switch (kind.kind()) {
-                        case "TokenReview",
-                                "SubjectAccessReview",
-                                "LocalSubjectAccessReview",
-                                "SelfSubjectAccessReview" ->
-                                List.of();
-                        case "CertificateSigningRequest" -> List.of("spec", "status");
-                        default -> List.of("status");
-                    };
-            case "finalize" -> List.of("status");
-            case "status" -> besideStatus(kind.kind());
-            case "approval" -> List.of("spec", "status.certificate");
-            default -> List.of();
-        };
-    }
-
-    private static List<String> besideStatus(String kind) {
-        return switch (kind) {
-            case "Deployment" -> List.of("spec", "metadata.labels");
-            case "Pod" -> List.of("spec", "metadata.deletionTimestamp", "metadata.ownerReferences");
-            case "CertificateSigningRequest" -> List.of("spec", "status.conditions");
-            case "APIService",
-                    "DeviceTaintRule",
-                    "FlowSchema",
-                    "PriorityLevelConfiguration",
-                    "ResourceClaim",
-                    "ServiceCIDR",
-                    "ValidatingAdmissionPolicy",
-                    "VolumeAttachment" ->
-                    List.of("spec", "metadata");
-            default -> List.of("spec");
-        };
+        Declaration declared = DECLARED.get(kind);
+        return declared == null
+                ? List.of()
+                : declared.notOwned().getOrDefault(subresource, List.of());
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.jarnetes.apiserver.server.registry.networking;
 
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.declaration.Declaration;
+import io.jarnetes.apiserver.server.registry.generic.KindTraits.Generation;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.LoadBalancerStatus;
 import io.jarnetes.apiserver.server.tree.Meta;
@@ -15,6 +17,12 @@ import tools.jackson.databind.node.ObjectNode;
 /** Ingresses. */
 public final class IngressStrategy implements Strategy {
 
+    public static final Declaration KIND =
+            Declaration.of("networking.k8s.io", "ingresses")
+                    .prefixInUpdates()
+                    .generation(Generation.SPEC)
+                    .strategy(_ -> new IngressStrategy());
+
     private static final List<String> PATH_TYPES =
             List.of("Exact", "ImplementationSpecific", "Prefix");
     private static final List<String> NOT_IN_PATHS = List.of("//", "/./", "/../", "%2f", "%2F");
@@ -22,7 +30,9 @@ public final class IngressStrategy implements Strategy {
     private static final List<String> NOT_AT_ENDS = List.of("/..", "/.");
 
     @Override
-    public void validate(ObjectNode ingress, FieldErrors errors) {
+    public void validate(Field whole) {
+        ObjectNode ingress = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
         spec(ingress, errors);
         String className = Meta.annotations(ingress).get(CLASS);
         JsonNode spec = ingress.path("spec");
@@ -53,7 +63,9 @@ public final class IngressStrategy implements Strategy {
     }
 
     @Override
-    public void validateStatusUpdate(ObjectNode ingress, ObjectNode old, FieldErrors errors) {
+    public void validateStatusUpdate(Field whole, ObjectNode old) {
+        ObjectNode ingress = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
         LoadBalancerStatus.validate(
                 ingress.path("status").path("loadBalancer").path("ingress"),
                 "status.loadBalancer.ingress",
@@ -84,7 +96,9 @@ public final class IngressStrategy implements Strategy {
     }
 
     @Override
-    public void validateUpdate(ObjectNode ingress, ObjectNode old, FieldErrors errors) {
+    public void validateUpdate(Field whole, ObjectNode old) {
+        ObjectNode ingress = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
         spec(ingress, errors);
     }
 

@@ -2,8 +2,11 @@ package io.jarnetes.apiserver.server.registry.networking;
 
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.declaration.Declaration;
+import io.jarnetes.apiserver.server.registry.generic.KindTraits.Generation;
 import io.jarnetes.apiserver.server.registry.validation.AddressRules;
 import io.jarnetes.apiserver.server.registry.validation.AddressWarnings;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
 import io.jarnetes.kubemodel.syntax.AddressRange;
 import io.jarnetes.kubemodel.syntax.NameRules;
@@ -16,11 +19,18 @@ import tools.jackson.databind.node.ObjectNode;
 /** NetworkPolicies. */
 public final class NetworkPolicyStrategy implements Strategy {
 
+    public static final Declaration KIND =
+            Declaration.of("networking.k8s.io", "networkpolicies")
+                    .generation(Generation.EXACT_BODY)
+                    .strategy(_ -> new NetworkPolicyStrategy());
+
     private static final List<String> PROTOCOLS = List.of("TCP", "UDP", "SCTP");
     private static final List<String> TYPES = List.of("Ingress", "Egress");
 
     @Override
-    public void validate(ObjectNode policy, FieldErrors errors) {
+    public void validate(Field whole) {
+        ObjectNode policy = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
         JsonNode spec = policy.path("spec");
         SelectorRules.validate(spec.path("podSelector"), "spec.podSelector", errors);
         rules(spec.path("ingress"), "from", "spec.ingress", errors);
@@ -36,11 +46,6 @@ public final class NetworkPolicyStrategy implements Strategy {
                 errors.notSupported("spec.policyTypes[" + i + "]", type, TYPES);
             }
         }
-    }
-
-    @Override
-    public void validateUpdate(ObjectNode policy, ObjectNode old, FieldErrors errors) {
-        validate(policy, errors);
     }
 
     @Override

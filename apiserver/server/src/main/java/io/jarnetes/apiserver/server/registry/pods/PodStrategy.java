@@ -1,10 +1,16 @@
 package io.jarnetes.apiserver.server.registry.pods;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.declaration.Declaration;
+import io.jarnetes.apiserver.server.registry.generic.KindTraits.Generation;
+import io.jarnetes.apiserver.server.registry.kinds.BindingStore;
+import io.jarnetes.apiserver.server.registry.kinds.DisruptionBudgets;
+import io.jarnetes.apiserver.server.registry.kinds.EvictionStore;
+import io.jarnetes.apiserver.server.registry.selectors.FieldLabels;
 import io.jarnetes.apiserver.server.registry.validation.AddressWarnings;
 import io.jarnetes.apiserver.server.registry.validation.Field;
+import io.jarnetes.apiserver.server.storage.StoredObject;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayDeque;
@@ -14,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -21,13 +28,54 @@ import tools.jackson.databind.node.ObjectNode;
 /** Pods: initial phase and QoS class, few mutable fields, graceful deletion. */
 public final class PodStrategy implements Strategy {
 
+    public static final Declaration KIND =
+            Declaration.of("", "pods")
+                    .prefixInUpdates()
+                    .generation(Generation.SPEC)
+                    .returnsDeleted()
+                    .podSpec("spec")
+                    .disabled(
+                            "status.containerStatuses|initContainerStatuses"
+                                    + "|ephemeralContainerStatuses.*.volumeMounts.*.volumeStatus",
+                            "status.nodeAllocatableResourceClaimStatuses")
+                    .statusKeeps("metadata.deletionTimestamp", "metadata.ownerReferences")
+                    .selectors(
+                            FieldLabels.of(
+                                            "spec.nodeName",
+                                            "spec.restartPolicy",
+                                            "spec.schedulerName",
+                                            "spec.serviceAccountName",
+                                            "status.phase",
+                                            "status.podIP",
+                                            "status.nominatedNodeName")
+                                    .flag("spec.hostNetwork")
+                                    .computed(
+                                            "status.podIPs",
+                                            "status.podIPs",
+                                            PodStrategy::addresses)
+                                    .alias("spec.host", "spec.nodeName"))
+                    .subresource(
+                            "ephemeralcontainers",
+                            (store, with) -> new PodSubresources(store, with).ephemeralContainers())
+                    .subresource(
+                            "resize", (store, with) -> new PodSubresources(store, with).resize())
+                    .subresource("binding", (store, _) -> new BindingStore(store.resource(), store))
+                    .subresource(
+                            "eviction",
+                            (store, with) ->
+                                    new EvictionStore(
+                                            store, new DisruptionBudgets(with.registry())))
+                    .strategy(with ->
+                            new PodStrategy(
+                                    new PodRules(with.allowPrivileged()), with.environment()::now));
+
     private final PodRules rules;
     private final Supplier<String> now;
 
     /**
      * @param now returns the current time in the form of {@code metav1.Time}
      */
-    public PodStrategy(PodRules rules, Supplier<String> now) {
+    private PodStrategy(PodRules rules, Supplier<String> now) {
         this.now = now;
         this.rules = rules;
     }
@@ -50,11 +98,9 @@ public final class PodStrategy implements Strategy {
         AppArmor.settle(context, pod);
     }
 
-    /** {@code pods/status}: a kubelet can't change the owner, the QoS class and the deletion. */
-    public static void restrictStatus(RequestContext context, ObjectNode pod, ObjectNode old) {
-        Meta.copyField(old, pod, "spec");
-        Meta.of(pod).remove("deletionTimestamp");
-        Meta.copyField(Meta.of(old), Meta.of(pod), "ownerReferences");
+    /** A kubelet can't change the QoS class. */
+    @Override
+    public void prepareForStatusUpdate(RequestContext context, ObjectNode pod, ObjectNode old) {
         ObjectNode status = Trees.child(pod, "status");
         keepGenerations(status, old.path("status"));
         if (status.path("qosClass").asString("").isEmpty() && old.path("status").isObject()) {
@@ -86,18 +132,18 @@ public final class PodStrategy implements Strategy {
     }
 
     @Override
-    public void validate(ObjectNode pod, FieldErrors errors) {
-        rules.validateCreate(pod, errors);
+    public void validate(Field pod) {
+        rules.validateCreate(pod);
     }
 
     @Override
-    public void validateUpdate(ObjectNode pod, ObjectNode old, FieldErrors errors) {
-        rules.validateUpdate(pod, old, errors);
+    public void validateUpdate(Field pod, ObjectNode old) {
+        rules.validateUpdate(pod, old);
     }
 
     @Override
-    public void validateStatusUpdate(ObjectNode pod, ObjectNode old, FieldErrors errors) {
-        PodStatusRules.validate(Field.of(pod, errors), old);
+    public void validateStatusUpdate(Field pod, ObjectNode old) {
+        PodStatusRules.validate(pod, old);
     }
 
     @Override
@@ -124,5 +170,12 @@ public final class PodStrategy implements Strategy {
             return 0L;
         }
         return seconds < 0 ? 1L : seconds;
+    }
+
+    private static String addresses(StoredObject pod) {
+        return pod.at("status.podIPs")
+                .valueStream()
+                .map(each -> each.path("ip").asString(""))
+                .collect(Collectors.joining(","));
     }
 }

@@ -2,9 +2,9 @@ package io.jarnetes.apiserver.server.registry.pods;
 
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.errors.FieldError;
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Store;
+import io.jarnetes.apiserver.server.registry.declaration.Dependencies;
 import io.jarnetes.apiserver.server.registry.generic.GenericStore;
 import io.jarnetes.apiserver.server.registry.generic.StatusStore;
 import io.jarnetes.apiserver.server.registry.validation.Field;
@@ -20,17 +20,17 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Limits {@code pods/ephemeralcontainers} and {@code pods/resize} to their parts of the spec. */
-public final class PodSubresources {
+final class PodSubresources {
 
     private final GenericStore pods;
     private final PodRules rules;
 
-    public PodSubresources(GenericStore pods, PodRules rules) {
+    PodSubresources(GenericStore pods, Dependencies with) {
         this.pods = pods;
-        this.rules = rules;
+        this.rules = new PodRules(with.allowPrivileged());
     }
 
-    public Store ephemeralContainers() {
+    Store ephemeralContainers() {
         return new StatusStore(
                 pods,
                 "ephemeralcontainers",
@@ -46,13 +46,13 @@ public final class PodSubresources {
                 this::validateEphemeralContainers);
     }
 
-    private void validateEphemeralContainers(ObjectNode pod, ObjectNode old, FieldErrors errors) {
-        MetaValidation.prefix(pod, NameRule.SUBDOMAIN, errors);
-        rules.validatePod(pod, errors);
-        PodPartRules.ephemeralContainers(Field.of(pod, errors), old);
+    private void validateEphemeralContainers(Field pod, ObjectNode old) {
+        MetaValidation.prefix(pod, NameRule.SUBDOMAIN);
+        rules.validatePod(pod);
+        PodPartRules.ephemeralContainers(pod, old);
     }
 
-    public Store resize() {
+    Store resize() {
         return new StatusStore(
                 pods, "resize", PodSubresources::restrictResize, this::validateResize);
     }
@@ -67,13 +67,13 @@ public final class PodSubresources {
         restore(pod, old, resized(Trees.child(pod, "spec"), Trees.child(old, "spec")));
     }
 
-    private void validateResize(ObjectNode pod, ObjectNode old, FieldErrors errors) {
-        MetaValidation.prefix(pod, NameRule.SUBDOMAIN, errors);
-        rules.validatePod(pod, errors);
+    private void validateResize(Field pod, ObjectNode old) {
+        MetaValidation.prefix(pod, NameRule.SUBDOMAIN);
+        rules.validatePod(pod);
         // UpdateRules.onlyNewErrors passes the stored Pod as both arguments, and excuses the errors
         // that it finds then. The errors of a resize must not be among them.
-        if (pod != old) {
-            PodPartRules.resize(Field.of(pod, errors), old);
+        if (pod.value() != old) {
+            PodPartRules.resize(pod, old);
         }
     }
 

@@ -1,14 +1,20 @@
 package io.jarnetes.apiserver.server.registry.rules;
 
+import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.declaration.Declaration;
 import io.jarnetes.apiserver.server.registry.pods.PodParts;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.List;
-import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** HorizontalPodAutoscalers, as {@code autoscaling/v2} has them. */
-final class AutoscalerRules {
+public final class AutoscalerRules implements Strategy {
+
+    public static final Declaration KIND =
+            Declaration.of("autoscaling", "horizontalpodautoscalers")
+                    .strategy(_ -> new AutoscalerRules());
 
     private static final int MAX_WINDOW_SECONDS = 3600;
     private static final int MAX_PERIOD_SECONDS = 1800;
@@ -21,7 +27,8 @@ final class AutoscalerRules {
 
     private AutoscalerRules() {}
 
-    static void validate(Field autoscaler) {
+    @Override
+    public void validate(Field autoscaler) {
         Field spec = autoscaler.at("spec");
         Field least = spec.at("minReplicas");
         Field most = spec.at("maxReplicas");
@@ -57,7 +64,8 @@ final class AutoscalerRules {
         scaling(spec.at("behavior").at("scaleDown"));
     }
 
-    static void status(Field autoscaler, JsonNode old) {
+    @Override
+    public void validateStatusUpdate(Field autoscaler, ObjectNode old) {
         autoscaler.at("status").at("currentReplicas").nonNegative();
         autoscaler.at("status").at("desiredReplicas").nonNegative();
     }

@@ -1,5 +1,8 @@
 package io.jarnetes.apiserver.server.registry.rules;
 
+import io.jarnetes.apiserver.server.registry.RequestContext;
+import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.declaration.Declaration;
 import io.jarnetes.apiserver.server.registry.pods.PodParts;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.tree.Meta;
@@ -14,11 +17,27 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /** LimitRanges. */
-final class LimitRanges {
+public final class LimitRanges implements Strategy {
+
+    public static final Declaration KIND =
+            Declaration.of("", "limitranges")
+                    .prefixInUpdates()
+                    .createOnUpdate()
+                    .strategy(_ -> new LimitRanges());
 
     private static final List<String> TYPES = List.of("Pod", "Container", "PersistentVolumeClaim");
 
     private LimitRanges() {}
+
+    @Override
+    public void prepareForCreate(RequestContext context, ObjectNode range) {
+        name(range);
+    }
+
+    @Override
+    public void prepareForUpdate(RequestContext context, ObjectNode range, ObjectNode old) {
+        name(range);
+    }
 
     /**
      * Sets a missing name to the UID. LimitRanges are the only kind that gets a name in this way.
@@ -29,7 +48,8 @@ final class LimitRanges {
         }
     }
 
-    static void validate(Field range) {
+    @Override
+    public void validate(Field range) {
         Set<String> types = new HashSet<>();
         for (Field limit : range.at("spec").at("limits").items()) {
             Field type = limit.at("type");

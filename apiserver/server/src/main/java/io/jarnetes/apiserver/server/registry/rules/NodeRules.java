@@ -1,7 +1,11 @@
 package io.jarnetes.apiserver.server.registry.rules;
 
 import io.jarnetes.apiserver.server.errors.FieldError;
+import io.jarnetes.apiserver.server.registry.RequestContext;
+import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.declaration.Declaration;
 import io.jarnetes.apiserver.server.registry.pods.PodParts;
+import io.jarnetes.apiserver.server.registry.selectors.FieldLabels;
 import io.jarnetes.apiserver.server.registry.validation.AddressRules;
 import io.jarnetes.apiserver.server.registry.validation.AddressWarnings;
 import io.jarnetes.apiserver.server.registry.validation.EmbeddedJson;
@@ -15,11 +19,21 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Nodes. */
-public final class NodeRules {
+public final class NodeRules implements Strategy {
+
+    public static final Declaration KIND =
+            Declaration.of("", "nodes")
+                    .prefixInUpdates()
+                    // Kubelets register their node together with its status, in one request.
+                    .statusAtCreation()
+                    .disabled("spec.configSource", "status.config")
+                    .selectors(FieldLabels.of().flag("spec.unschedulable"))
+                    .strategy(_ -> new NodeRules());
 
     private static final List<String> EFFECTS =
             List.of("NoSchedule", "PreferNoSchedule", "NoExecute");
@@ -31,7 +45,23 @@ public final class NodeRules {
 
     private NodeRules() {}
 
-    static void node(Field node) {
+    @Override
+    public void prepareForCreate(RequestContext context, ObjectNode node) {
+        fillAllocatable(node);
+    }
+
+    @Override
+    public void prepareForUpdate(RequestContext context, ObjectNode node, ObjectNode old) {
+        fillAllocatable(node);
+    }
+
+    @Override
+    public void prepareForStatusUpdate(RequestContext context, ObjectNode node, ObjectNode old) {
+        fillAllocatable(node);
+    }
+
+    @Override
+    public void validate(Field node) {
         annotations(node);
         taints(node);
         resources(node);
@@ -47,7 +77,8 @@ public final class NodeRules {
         }
     }
 
-    static List<String> nodeWarnings(JsonNode node) {
+    @Override
+    public List<String> warnings(ObjectNode node, @Nullable ObjectNode old) {
         List<String> warnings = new ArrayList<>();
         JsonNode spec = node.path("spec");
         if (!spec.path("externalID").asString("").isEmpty()) {
@@ -58,7 +89,7 @@ public final class NodeRules {
     }
 
     /** An empty {@code allocatable} gets no default in a request, but does once it is stored. */
-    public static void fillAllocatable(ObjectNode node) {
+    private static void fillAllocatable(ObjectNode node) {
         if (node.get("status") instanceof ObjectNode status
                 && status.path("allocatable").isEmpty()
                 && status.has("capacity")) {
@@ -98,12 +129,14 @@ public final class NodeRules {
     }
 
     /** Upstream checks the whole node and then the change, and taints in both. */
-    static void nodeUpdate(Field node, JsonNode old) {
-        node(node);
-        nodeStatus(node, old);
+    @Override
+    public void validateUpdate(Field node, ObjectNode old) {
+        validate(node);
+        validateStatusUpdate(node, old);
     }
 
-    static void nodeStatus(Field node, JsonNode old) {
+    @Override
+    public void validateStatusUpdate(Field node, ObjectNode old) {
         annotations(node);
         resources(node);
         features(node);

@@ -10,15 +10,12 @@ import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
 import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.syntax.NameRules;
-import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Admission policies and their bindings: everything that can be checked before the first request.
@@ -26,36 +23,14 @@ import tools.jackson.databind.node.JsonNodeFactory;
 final class PolicyRules {
 
     private static final int MAX_CONDITIONS = 64;
-    private static final int MAX_ANNOTATIONS = 20;
-    private static final int MAX_ANNOTATION_BYTES = 5 * 1024;
     private static final List<String> CHANGES = List.of("*", "CONNECT", "CREATE", "UPDATE");
-    private static final List<String> REASONS =
-            List.of("Forbidden", "Invalid", "RequestEntityTooLarge");
-    private static final String NOTHING =
-            "validations or auditAnnotations must contain at least one item";
     private static final String EITHER = "name and selector are mutually exclusive";
     private static final Pattern IDENTIFIER = Pattern.compile("[_a-zA-Z][_a-zA-Z0-9]*");
 
     private PolicyRules() {}
 
-    static void validating(Field policy) {
-        validating(policy, true);
-    }
-
-    static void validatingUpdate(Field policy, JsonNode old) {
-        validating(policy, conditionsChanged(policy, old));
-    }
-
-    static void mutating(Field policy) {
-        mutating(policy, true);
-    }
-
-    static void mutatingUpdate(Field policy, JsonNode old) {
-        mutating(policy, conditionsChanged(policy, old));
-    }
-
     /** Whether the conditions have changed; unchanged ones aren't compiled again. */
-    private static boolean conditionsChanged(Field policy, JsonNode old) {
+    static boolean conditionsChanged(Field policy, JsonNode old) {
         JsonNode spec = policy.at("spec").value();
         return !spec.path("paramKind").equals(old.path("spec").path("paramKind"))
                 || !Semantic.equal(
@@ -64,63 +39,8 @@ final class PolicyRules {
                         old.at("/spec/matchConditions"));
     }
 
-    private static void validating(Field policy, boolean conditions) {
-        Field spec = policy.at("spec");
-        common(spec, conditions);
-        PolicyLanguage language = PolicyLanguage.of(spec.value());
-        variables(spec.at("variables"), language);
-        Field validations = spec.at("validations");
-        Field annotations = spec.at("auditAnnotations");
-        if (validations.empty() && annotations.empty()) {
-            validations.required(NOTHING);
-            annotations.required(NOTHING);
-            return;
-        }
-        validations.items().forEach(each -> validation(each, language));
-        if (annotations.value().size() > MAX_ANNOTATIONS) {
-            annotations
-                    .errors()
-                    .invalid(
-                            annotations.path(),
-                            shown(annotations),
-                            "must not have more than " + MAX_ANNOTATIONS + " auditAnnotations");
-        }
-        Set<String> keys = new HashSet<>();
-        for (Field annotation : annotations.items()) {
-            annotation(annotation, policy.at("metadata").at("name").text(), language);
-            if (!keys.add(annotation.at("key").text())) {
-                annotation.at("key").duplicate();
-            }
-        }
-    }
-
-    /** The annotations as upstream's internal type prints them. */
-    private static ArrayNode shown(Field annotations) {
-        ArrayNode shown = JsonNodeFactory.instance.arrayNode();
-        for (Field each : annotations.items()) {
-            shown.addObject()
-                    .put("Key", each.at("key").text())
-                    .put("ValueExpression", each.at("valueExpression").text());
-        }
-        return shown;
-    }
-
-    private static void mutating(Field policy, boolean conditions) {
-        Field spec = policy.at("spec");
-        common(spec, conditions);
-        changesOnly(spec.at("matchConstraints"));
-        PolicyLanguage language = PolicyLanguage.of(spec.value());
-        variables(spec.at("variables"), language);
-        Field mutations = spec.at("mutations");
-        if (mutations.empty()) {
-            mutations.required("mutations must contain at least one item");
-        }
-        mutations.items().forEach(each -> mutation(each, language));
-        spec.at("reinvocationPolicy").oneOf(List.of("IfNeeded", "Never"));
-    }
-
     /** Checks the fields that both kinds of policies have. */
-    private static void common(Field spec, boolean conditions) {
+    static void common(Field spec, boolean conditions) {
         spec.at("failurePolicy").givenOneOf(List.of("Fail", "Ignore"));
         Field kind = spec.at("paramKind");
         if (kind.set()) {
@@ -201,7 +121,7 @@ final class PolicyRules {
     }
 
     /** Refuses rules for DELETE, because a deleted object can't be changed. */
-    private static void changesOnly(Field match) {
+    static void changesOnly(Field match) {
         Field rules = match.at("resourceRules");
         for (Field rule : rules.items()) {
             for (Field operation : rule.at("operations").items()) {
@@ -241,18 +161,17 @@ final class PolicyRules {
         }
     }
 
-    private static void compiles(
-            Field expression, String text, Expressions language, List<String> types) {
+    static void compiles(Field expression, String text, Expressions language, List<String> types) {
         complain(expression, text, RequestExpression.compile(language, text, types).error());
     }
 
-    private static void complain(Field expression, String text, String error) {
+    static void complain(Field expression, String text, String error) {
         if (!error.isEmpty()) {
             expression.errors().invalid(expression.path(), text, error);
         }
     }
 
-    private static void variables(Field variables, PolicyLanguage language) {
+    static void variables(Field variables, PolicyLanguage language) {
         List<Field> all = variables.items();
         for (int i = 0; i < all.size(); i++) {
             Field variable = all.get(i);
@@ -272,114 +191,7 @@ final class PolicyRules {
         }
     }
 
-    private static void validation(Field validation, PolicyLanguage language) {
-        Field expression = validation.at("expression");
-        if (expression.text().isBlank()) {
-            expression.required("expression is not specified");
-        } else {
-            compiles(expression, expression.text(), language.expressions(), List.of("bool"));
-        }
-        Field messages = validation.at("messageExpression");
-        if (!messages.text().isBlank()) {
-            compiles(messages, messages.text(), language.messages(), List.of("string"));
-        } else if (!messages.text().isEmpty()) {
-            messages.invalid("must be non-empty if specified");
-        }
-        Field message = validation.at("message");
-        String text = message.text().strip();
-        if (text.isEmpty() && !message.text().isEmpty()) {
-            message.invalid("must be non-empty if specified");
-        } else if (text.contains("\n") || text.contains("\r")) {
-            message.invalid("must not contain line breaks");
-        }
-        validation.at("reason").supported(REASONS);
-    }
-
-    private static void annotation(Field annotation, String policy, PolicyLanguage language) {
-        Field key = annotation.at("key");
-        if (policy.isEmpty()) {
-            key.invalid("requires metadata.name be non-empty");
-        } else {
-            String name = policy + "/" + key.text();
-            key.errors().invalid(key.path(), name, NameRules.qualifiedName(name));
-        }
-        Field value = annotation.at("valueExpression");
-        String text = value.text().strip();
-        if (text.isEmpty()) {
-            value.required("valueExpression is not specified");
-        } else if (text.getBytes(StandardCharsets.UTF_8).length > MAX_ANNOTATION_BYTES) {
-            value.required("must not exceed " + MAX_ANNOTATION_BYTES + " bytes in length");
-        } else {
-            complain(
-                    value,
-                    value.text(),
-                    RequestExpression.compile(
-                                    language.expressions(), text, List.of("string", "null_type"))
-                            .error());
-        }
-    }
-
-    private static void mutation(Field mutation, PolicyLanguage language) {
-        Field type = mutation.at("patchType");
-        type.oneOf(List.of("ApplyConfiguration", "JSONPatch"));
-        switch (type.text()) {
-            case "JSONPatch" ->
-                    patch(mutation, language, "jsonPatch", "applyConfiguration", "list(JSONPatch)");
-            case "ApplyConfiguration" ->
-                    patch(mutation, language, "applyConfiguration", "jsonPatch", "Object");
-            default -> {}
-        }
-    }
-
-    private static void patch(
-            Field mutation, PolicyLanguage language, String own, String other, String result) {
-        String type = " when patchType is " + mutation.at("patchType").text();
-        Field patch = mutation.at(own);
-        if (patch.set()) {
-            Field expression = patch.at("expression");
-            String text = expression.text().strip();
-            if (text.isEmpty()) {
-                expression.required("");
-            } else {
-                compiles(expression, text, language.patches(), List.of(result));
-            }
-        } else {
-            patch.required("must be specified" + type);
-        }
-        Field wrong = mutation.at(other);
-        if (wrong.set()) {
-            wrong.errors().invalid(wrong.path(), "{" + other + "}", "must not be specified" + type);
-        }
-    }
-
-    static void validatingBinding(Field binding) {
-        Field spec = binding.at("spec");
-        binding(spec);
-        Field actions = spec.at("validationActions");
-        Set<String> seen = new HashSet<>();
-        for (Field action : actions.items()) {
-            action.supported(List.of("Audit", "Deny", "Warn"));
-            if (!seen.add(action.text())) {
-                action.duplicate();
-            }
-        }
-        if (seen.containsAll(List.of("Deny", "Warn"))) {
-            actions.invalid(
-                    "must not contain both Deny and Warn (repeating the same validation failure"
-                            + " information in the API response and headers serves no purpose)");
-        }
-        if (seen.isEmpty()) {
-            actions.required("at least one validation action is required");
-        }
-    }
-
-    static void mutatingBinding(Field binding) {
-        Field spec = binding.at("spec");
-        binding(spec);
-        changesOnly(spec.at("matchResources"));
-    }
-
-    private static void binding(Field spec) {
+    static void binding(Field spec) {
         spec.at("policyName").needed(NameRules::dns1123Subdomain);
         if (spec.at("paramRef").set()) {
             params(spec.at("paramRef"));

@@ -1,6 +1,8 @@
 package io.jarnetes.apiserver.server.registry.rules;
 
 import io.jarnetes.apiserver.server.errors.FieldError;
+import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.declaration.Declaration;
 import io.jarnetes.apiserver.server.registry.pods.PodParts;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.InternalForm;
@@ -13,9 +15,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** ResourceQuotas. */
-final class Quotas {
+public final class Quotas implements Strategy {
+
+    public static final Declaration KIND =
+            Declaration.of("", "resourcequotas").returnsDeleted().strategy(_ -> new Quotas());
 
     private static final Set<String> AMOUNTS =
             Set.of(
@@ -60,7 +66,8 @@ final class Quotas {
 
     private Quotas() {}
 
-    static void validate(Field quota) {
+    @Override
+    public void validate(Field quota) {
         Field spec = quota.at("spec");
         amounts(spec.at("hard"));
         Set<String> limited = new TreeSet<>(spec.at("hard").entries().keySet());
@@ -68,7 +75,8 @@ final class Quotas {
         selector(spec, limited);
     }
 
-    static void update(Field quota, JsonNode old) {
+    @Override
+    public void validateUpdate(Field quota, ObjectNode old) {
         validate(quota);
         Field scopes = quota.at("spec").at("scopes");
         Set<String> before = new HashSet<>(Trees.texts(old.path("spec").path("scopes")));
@@ -77,7 +85,8 @@ final class Quotas {
         }
     }
 
-    static void status(Field quota, JsonNode old) {
+    @Override
+    public void validateStatusUpdate(Field quota, ObjectNode old) {
         amounts(quota.at("status").at("hard"));
         amounts(quota.at("status").at("used"));
     }
@@ -201,7 +210,8 @@ final class Quotas {
     }
 
     /** Warns of a new quota that allows more requests than limits. */
-    static List<String> warnings(JsonNode quota, @Nullable JsonNode old) {
+    @Override
+    public List<String> warnings(ObjectNode quota, @Nullable ObjectNode old) {
         if (old != null) {
             return List.of();
         }

@@ -1,7 +1,6 @@
 package io.jarnetes.apiserver.server.registry.rules;
 
 import io.jarnetes.apiserver.server.registry.validation.Field;
-import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
 import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
@@ -16,31 +15,7 @@ final class RbacRules {
 
     private RbacRules() {}
 
-    static void role(Field role) {
-        role.at("rules").items().forEach(rule -> rule(rule, true));
-    }
-
-    static void clusterRole(Field role) {
-        role.at("rules").items().forEach(rule -> rule(rule, false));
-        Field aggregation = role.at("aggregationRule");
-        if (!aggregation.set()) {
-            return;
-        }
-        Field selectors = aggregation.at("clusterRoleSelectors");
-        if (selectors.empty()) {
-            selectors.required(
-                    "at least one clusterRoleSelector required if aggregationRule is non-nil");
-        }
-        for (Field selector : selectors.items()) {
-            int before = selector.errors().all().size();
-            SelectorRules.validate(selector.value(), selector.path(), selector.errors());
-            if (selector.errors().all().size() > before) {
-                selector.errors().invalid(selector.path(), null, "invalid label selector.");
-            }
-        }
-    }
-
-    private static void rule(Field rule, boolean namespaced) {
+    static void rule(Field rule, boolean namespaced) {
         if (rule.at("verbs").empty()) {
             rule.at("verbs").required("verbs must contain at least one value");
         }
@@ -64,15 +39,7 @@ final class RbacRules {
         }
     }
 
-    static void binding(Field binding) {
-        binding(binding, List.of("Role", "ClusterRole"), true);
-    }
-
-    static void clusterBinding(Field binding) {
-        binding(binding, List.of("ClusterRole"), false);
-    }
-
-    private static void binding(Field binding, List<String> kinds, boolean namespaced) {
+    static void roleAndSubjects(Field binding, List<String> kinds, boolean namespaced) {
         Field role = binding.at("roleRef");
         role.at("apiGroup").is(List.of(GROUP));
         role.at("kind").is(kinds);

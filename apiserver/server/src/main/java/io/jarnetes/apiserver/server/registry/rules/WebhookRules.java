@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.registry.rules;
 
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
+import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -27,13 +28,13 @@ public final class WebhookRules {
     private WebhookRules() {}
 
     /** Checks a new configuration of either kind. */
-    static void validate(Field configuration) {
-        validate(configuration, true);
+    static void create(Field configuration) {
+        hooks(configuration, true);
     }
 
     /** Checks a changed configuration; unchanged conditions aren't compiled again. */
     static void update(Field configuration, JsonNode old) {
-        validate(configuration, !conditions(configuration.value()).equals(conditions(old)));
+        hooks(configuration, !conditions(configuration.value()).equals(conditions(old)));
     }
 
     private static List<JsonNode> conditions(JsonNode configuration) {
@@ -44,7 +45,7 @@ public final class WebhookRules {
                 .toList();
     }
 
-    private static void validate(Field configuration, boolean conditions) {
+    private static void hooks(Field configuration, boolean conditions) {
         Set<String> names = new HashSet<>();
         for (Field hook : configuration.at("webhooks").items()) {
             hook(hook);
@@ -265,5 +266,13 @@ public final class WebhookRules {
         if (seen.stream().noneMatch(REVIEWS::contains)) {
             versions.invalid("must include at least one of " + String.join(", ", REVIEWS));
         }
+    }
+
+    /** For webhook configurations, admission policies and their bindings. */
+    static List<String> nameWarnings(JsonNode object) {
+        return Trees.name(object).endsWith(".static.k8s.io")
+                ? List.of(
+                        "metadata.name: names ending with \".static.k8s.io\" are reserved for static manifest-based configurations and cannot be managed via the API")
+                : List.of();
     }
 }

@@ -5,120 +5,89 @@ import io.jarnetes.kubemodel.syntax.SelectorException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
+import java.util.function.Function;
 
-/** The fields by which a kind can be selected, and their values. */
+/** The fields by which a kind can be selected, and their values. Immutable. */
 public final class FieldLabels {
 
-    private static final FieldLabels METADATA = new FieldLabels(null, Map.of());
+    /** For kinds that have only {@code metadata.name} and {@code metadata.namespace}. */
+    public static final FieldLabels METADATA = new FieldLabels(Map.of(), Map.of());
 
-    private static final List<String> EVENT_FIELDS =
-            List.of(
-                    "involvedObject.kind",
-                    "involvedObject.namespace",
-                    "involvedObject.name",
-                    "involvedObject.uid",
-                    "involvedObject.apiVersion",
-                    "involvedObject.resourceVersion",
-                    "involvedObject.fieldPath",
-                    "reason",
-                    "reportingComponent",
-                    "source",
-                    "type");
+    /**
+     * @param path where the object has the value, or the first of its parts
+     */
+    public record Selectable(String path, Function<StoredObject, String> read) {}
 
-    /** By plural and group, such as {@code pods} or {@code jobs.batch}. */
-    private static final Map<String, FieldLabels> KINDS = kinds();
+    private final Map<String, Selectable> fields;
+    private final Map<String, String> aliases;
 
-    /** Null for kinds that have only {@code metadata.name} and {@code metadata.namespace}. */
-    private final @Nullable Set<String> names;
-
-    private final Map<String, String> renamed;
-
-    private FieldLabels(@Nullable Set<String> names, Map<String, String> renamed) {
-        this.names = names;
-        this.renamed = renamed;
+    private FieldLabels(Map<String, Selectable> fields, Map<String, String> aliases) {
+        this.fields = Map.copyOf(fields);
+        this.aliases = Map.copyOf(aliases);
     }
 
-    /** The fields of a resource, which is named as messages name it. */
-    public static FieldLabels of(String resource) {
-        return KINDS.getOrDefault(resource, METADATA);
+    /** Fields that are named by their dotted paths, and whose value is empty if they are absent. */
+    public static FieldLabels of(List<String> paths) {
+        Map<String, Selectable> fields = new HashMap<>();
+        paths.forEach(path -> fields.put(path, new Selectable(path, each -> read(each, path))));
+        return new FieldLabels(fields, Map.of());
     }
 
-    /** The fields of a kind that declares them, in upstream's dotted form. */
-    public static FieldLabels declared(List<String> fields) {
-        return fields(fields);
+    public static FieldLabels of(String... paths) {
+        return of(List.of(paths));
     }
 
-    private static Map<String, FieldLabels> kinds() {
-        Map<String, FieldLabels> kinds = new HashMap<>();
-        kinds.put(
-                "pods",
-                new FieldLabels(
-                        Set.of(
-                                "spec.nodeName",
-                                "spec.restartPolicy",
-                                "spec.schedulerName",
-                                "spec.serviceAccountName",
-                                "spec.hostNetwork",
-                                "status.phase",
-                                "status.podIP",
-                                "status.podIPs",
-                                "status.nominatedNodeName"),
-                        Map.of("spec.host", "spec.nodeName")));
-        kinds.put("events", fields(EVENT_FIELDS));
-        kinds.put(
-                "events.events.k8s.io",
-                new FieldLabels(
-                        Set.copyOf(EVENT_FIELDS),
-                        Map.of(
-                                "regarding.kind", "involvedObject.kind",
-                                "regarding.namespace", "involvedObject.namespace",
-                                "regarding.name", "involvedObject.name",
-                                "regarding.uid", "involvedObject.uid",
-                                "regarding.apiVersion", "involvedObject.apiVersion",
-                                "regarding.resourceVersion", "involvedObject.resourceVersion",
-                                "regarding.fieldPath", "involvedObject.fieldPath",
-                                "reportingController", "reportingComponent")));
-        kinds.put("nodes", fields(List.of("spec.unschedulable")));
-        kinds.put("namespaces", fields(List.of("status.phase")));
-        kinds.put("secrets", fields(List.of("type")));
-        kinds.put("services", fields(List.of("spec.clusterIP", "spec.type")));
-        kinds.put("replicationcontrollers", fields(List.of("status.replicas")));
-        kinds.put("jobs.batch", fields(List.of("status.successful")));
-        kinds.put(
-                "certificatesigningrequests.certificates.k8s.io",
-                fields(List.of("spec.signerName")));
-        kinds.put(
-                "resourceslices.resource.k8s.io", fields(List.of("spec.nodeName", "spec.driver")));
-        return kinds;
+    /** Adds a boolean field, which is {@code false} if it is absent. */
+    public FieldLabels flag(String path) {
+        return computed(path, path, each -> Boolean.toString(each.at(path).asBoolean(false)));
     }
 
-    private static FieldLabels fields(List<String> names) {
-        return new FieldLabels(Set.copyOf(names), Map.of());
+    /** Adds a number, which is 0 if it is absent. */
+    public FieldLabels count(String name, String path) {
+        return computed(name, path, each -> Long.toString(each.at(path).asLong(0)));
+    }
+
+    public FieldLabels computed(String name, String path, Function<StoredObject, String> read) {
+        Map<String, Selectable> more = new HashMap<>(fields);
+        more.put(name, new Selectable(path, read));
+        return new FieldLabels(more, aliases);
+    }
+
+    /** Adds another name for a field. */
+    public FieldLabels alias(String alias, String name) {
+        Map<String, String> more = new HashMap<>(aliases);
+        more.put(alias, name);
+        return new FieldLabels(fields, more);
+    }
+
+    public Map<String, Selectable> fields() {
+        return fields;
+    }
+
+    public Map<String, String> aliases() {
+        return aliases;
     }
 
     /**
-     * The selector in our own field names.
+     * The selector without aliases.
      *
      * @throws SelectorException for a field by which the kind can't be selected
      */
     public FieldSelector check(FieldSelector selector) throws SelectorException {
-        FieldSelector ours = selector.renamed(name -> renamed.getOrDefault(name, name));
+        FieldSelector ours = selector.renamed(name -> aliases.getOrDefault(name, name));
         for (FieldSelector.Term term : ours.terms()) {
             String field = term.field();
             if (field.equals("metadata.name") || field.equals("metadata.namespace")) {
                 continue;
             }
-            if (names == null) {
+            if (this == METADATA) {
                 throw new SelectorException(
                         "\""
                                 + field
                                 + "\" is not a known field selector: only \"metadata.name\","
                                 + " \"metadata.namespace\"");
             }
-            if (!names.contains(field)) {
+            if (!fields.containsKey(field)) {
                 throw new SelectorException("field label not supported: " + field);
             }
         }
@@ -126,30 +95,17 @@ public final class FieldLabels {
     }
 
     /** The value of a field that {@link #check} has accepted. */
-    public static String value(StoredObject object, String field) {
-        return object.field(field, each -> read(each, field));
+    public String value(StoredObject object, String field) {
+        Selectable known = fields.get(field);
+        return known == null ? text(object, field) : object.field(field, known.read());
     }
 
-    private static String read(StoredObject object, String field) {
-        return switch (field) {
-            case "spec.unschedulable", "spec.hostNetwork" ->
-                    Boolean.toString(object.at(field).asBoolean(false));
-            case "status.replicas" -> Long.toString(object.at(field).asLong(0));
-            case "status.successful" -> Long.toString(object.at("status.succeeded").asLong(0));
-            case "source" -> {
-                String component = object.at("source.component").asString("");
-                yield component.isEmpty()
-                        ? object.at("reportingComponent").asString("")
-                        : component;
-            }
-            case "status.podIPs" -> {
-                JsonNode ips = object.at(field);
-                StringBuilder text = new StringBuilder();
-                ips.forEach(ip ->
-                        text.append(text.isEmpty() ? "" : ",").append(ip.path("ip").asString("")));
-                yield text.toString();
-            }
-            default -> object.at(field).asString("");
-        };
+    /** The text at a dotted path, which the object remembers; empty if there is none. */
+    public static String text(StoredObject object, String path) {
+        return object.field(path, each -> read(each, path));
+    }
+
+    private static String read(StoredObject object, String path) {
+        return object.at(path).asString("");
     }
 }

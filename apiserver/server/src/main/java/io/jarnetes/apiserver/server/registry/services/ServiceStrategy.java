@@ -1,12 +1,21 @@
 package io.jarnetes.apiserver.server.registry.services;
 
+import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Reservation;
 import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.declaration.Declaration;
+import io.jarnetes.apiserver.server.registry.declaration.Dependencies;
+import io.jarnetes.apiserver.server.registry.generic.GenericStore;
+import io.jarnetes.apiserver.server.registry.selectors.FieldLabels;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.LoadBalancerStatus;
+import io.jarnetes.apiserver.server.registry.validation.NameRule;
+import io.jarnetes.apiserver.server.storage.ResourceStorage;
+import io.jarnetes.apiserver.server.storage.codec.VersionConverter;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.GoQuote;
@@ -15,6 +24,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -22,20 +32,47 @@ import tools.jackson.databind.node.ObjectNode;
 /** Services: addresses, node ports, IP families, and fields that a change of the type removes. */
 public final class ServiceStrategy implements Strategy {
 
+    public static final Declaration KIND =
+            Declaration.of("", "services")
+                    .names(NameRule.LABEL)
+                    .createOnUpdate()
+                    .returnsDeleted()
+                    .selectors(FieldLabels.of("spec.clusterIP", "spec.type"))
+                    .strategy(ServiceStrategy::new);
+
     private static final String NONE = "None";
 
     private final ClusterIps addresses;
     private final NodePorts ports;
 
-    public ServiceStrategy(ClusterIps addresses, NodePorts ports) {
-        this.addresses = addresses;
-        this.ports = ports;
+    private ServiceStrategy(Dependencies with) {
+        ServiceSettings settings = with.services();
+        RandomGenerator random = with.environment().random();
+        GroupVersionKind allocation = new GroupVersionKind("", "v1", "RangeAllocation");
+        ResourceStorage ranges =
+                with.storage()
+                        .resource(
+                                "",
+                                "rangeallocations",
+                                "ranges",
+                                allocation,
+                                allocation,
+                                VersionConverter.SAME_SHAPE);
+        this.ports = new NodePorts(ranges, settings.firstNodePort(), settings.nodePorts(), random);
+        this.addresses =
+                new ClusterIps(
+                        settings.ranges(),
+                        () -> with.registry().store("networking.k8s.io", "ipaddresses"),
+                        () -> with.registry().store("networking.k8s.io", "servicecidrs"),
+                        random);
     }
 
-    /** Creates the repair of what this strategy allocates. */
-    public ServiceRepair repair(
+    /** Creates the repair of what the Services in a registry allocate. */
+    public static ServiceRepair repair(
             Registry registry, InstantSource clock, ServiceRepair.Warnings warnings) {
-        return new ServiceRepair(registry, addresses, ports, clock, warnings);
+        ServiceStrategy services =
+                (ServiceStrategy) ((GenericStore) registry.store("", "services")).strategy();
+        return new ServiceRepair(registry, services.addresses, services.ports, clock, warnings);
     }
 
     @Override
@@ -52,17 +89,23 @@ public final class ServiceStrategy implements Strategy {
     }
 
     @Override
-    public void validate(ObjectNode service, FieldErrors errors) {
+    public void validate(Field whole) {
+        ObjectNode service = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
         ServiceValidation.validate(service, errors);
     }
 
     @Override
-    public void validateStatusUpdate(ObjectNode service, ObjectNode old, FieldErrors errors) {
+    public void validateStatusUpdate(Field whole, ObjectNode old) {
+        ObjectNode service = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
         ServiceValidation.validateStatus(service, old, errors);
     }
 
     @Override
-    public void validateUpdate(ObjectNode service, ObjectNode old, FieldErrors errors) {
+    public void validateUpdate(Field whole, ObjectNode old) {
+        ObjectNode service = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
         ServiceValidation.validateUpdate(service, old, errors);
     }
 

@@ -1,10 +1,15 @@
 package io.jarnetes.apiserver.server.registry.volumes;
 
 import io.jarnetes.apiserver.server.errors.FieldError;
+import io.jarnetes.apiserver.server.registry.Environment;
+import io.jarnetes.apiserver.server.registry.RequestContext;
+import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.declaration.Declaration;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.InternalForm;
 import io.jarnetes.apiserver.server.registry.validation.NodeLabels;
 import io.jarnetes.apiserver.server.registry.validation.NodeSelectorRules;
+import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.Trees;
@@ -13,11 +18,18 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** PersistentVolumes. */
-public final class PersistentVolumes {
+public final class PersistentVolumes implements Strategy {
+
+    public static final Declaration KIND =
+            Declaration.of("", "persistentvolumes")
+                    .prefixInUpdates()
+                    .returnsDeleted()
+                    .strategy(with -> new PersistentVolumes(with.environment()));
 
     private static final List<String> RECLAIM = List.of("Delete", "Recycle", "Retain");
 
@@ -76,10 +88,35 @@ public final class PersistentVolumes {
                     "azureDisk",
                     "photonPersistentDisk");
 
+    private static final String PHASE_TIME = "lastPhaseTransitionTime";
     private static final String INLINE = " in the context of inline volumes";
     private static final String EXPAND_SECRET = "controllerExpandSecretRef";
 
-    private PersistentVolumes() {}
+    private final Environment environment;
+
+    private PersistentVolumes(Environment environment) {
+        this.environment = environment;
+    }
+
+    @Override
+    public void prepareForCreate(RequestContext context, ObjectNode volume) {
+        volume.putObject("status").put("phase", "Pending").put(PHASE_TIME, environment.now());
+    }
+
+    /** Records when the volume entered its phase, unless the client sends a time with it. */
+    @Override
+    public void prepareForStatusUpdate(RequestContext context, ObjectNode volume, ObjectNode old) {
+        ObjectNode status = Trees.child(volume, "status");
+        ObjectNode before = Trees.child(old, "status");
+        boolean same = status.path("phase").equals(before.path("phase"));
+        if (same && !status.hasNonNull(PHASE_TIME)) {
+            Meta.copyField(before, status, PHASE_TIME);
+        } else if (!same
+                && (!status.hasNonNull(PHASE_TIME)
+                        || status.path(PHASE_TIME).equals(before.path(PHASE_TIME)))) {
+            status.put(PHASE_TIME, environment.now());
+        }
+    }
 
     /** Checks the annotation for mount options, which is older than the field. */
     private static void mountOptions(Field volume) {
@@ -89,7 +126,8 @@ public final class PersistentVolumes {
         }
     }
 
-    public static void volume(Field volume) {
+    @Override
+    public void validate(Field volume) {
         Field spec = volume.at("spec");
         spec.at("accessModes").needed();
         VolumeParts.accessModes(spec.at("accessModes"));
@@ -204,8 +242,9 @@ public final class PersistentVolumes {
         }
     }
 
-    public static void volumeUpdate(Field volume, JsonNode old) {
-        volume(volume);
+    @Override
+    public void validateUpdate(Field volume, ObjectNode old) {
+        validate(volume);
         Field spec = volume.at("spec");
         JsonNode before = old.path("spec");
         boolean same =
@@ -262,7 +301,8 @@ public final class PersistentVolumes {
         }
     }
 
-    public static List<String> volumeWarnings(JsonNode volume) {
+    @Override
+    public List<String> warnings(ObjectNode volume, @Nullable ObjectNode old) {
         List<String> warnings = new ArrayList<>();
         VolumeParts.deprecatedClass(volume, warnings);
         if (Trees.present(volume, "metadata", "annotations", MOUNT_OPTIONS)) {

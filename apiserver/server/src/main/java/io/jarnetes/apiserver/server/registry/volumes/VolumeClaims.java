@@ -1,6 +1,9 @@
 package io.jarnetes.apiserver.server.registry.volumes;
 
 import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.registry.RequestContext;
+import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.declaration.Declaration;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.FractionalBytes;
 import io.jarnetes.apiserver.server.registry.validation.InternalForm;
@@ -14,11 +17,18 @@ import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** PersistentVolumeClaims. */
-public final class VolumeClaims {
+public final class VolumeClaims implements Strategy {
+
+    public static final Declaration KIND =
+            Declaration.of("", "persistentvolumeclaims")
+                    .prefixInUpdates()
+                    .returnsDeleted()
+                    .strategy(_ -> new VolumeClaims());
 
     private static final List<String> RESIZE_STATES =
             List.of(
@@ -30,7 +40,52 @@ public final class VolumeClaims {
 
     private VolumeClaims() {}
 
-    public static void claim(Field claim) {
+    @Override
+    public void prepareForCreate(RequestContext context, ObjectNode claim) {
+        claim.putObject("status").put("phase", "Pending");
+        settleSources(claim, Trees.object());
+    }
+
+    @Override
+    public void prepareForUpdate(RequestContext context, ObjectNode claim, ObjectNode old) {
+        settleSources(claim, old);
+    }
+
+    /**
+     * Makes the two fields for a claim's source agree. The older one, dataSource, allows fewer
+     * kinds.
+     */
+    private static void settleSources(ObjectNode claim, JsonNode old) {
+        ObjectNode spec = Trees.child(claim, "spec");
+        if (!Trees.text(spec, "dataSourceRef", "namespace").isEmpty()
+                && !Trees.present(old, "spec", "dataSourceRef")) {
+            // The feature gate for sources in other namespaces is off.
+            spec.remove("dataSourceRef");
+        }
+        JsonNode source = spec.path("dataSource");
+        String kind = source.path("kind").asString("");
+        String group = source.path("apiGroup").asString("");
+        boolean known =
+                group.isEmpty() && kind.equals("PersistentVolumeClaim")
+                        || group.equals("snapshot.storage.k8s.io") && kind.equals("VolumeSnapshot");
+        JsonNode before = old.path("spec");
+        boolean inUse = before.hasNonNull("dataSource") || before.hasNonNull("dataSourceRef");
+        if (source.isObject() && !known && !inUse && !spec.hasNonNull("dataSourceRef")) {
+            spec.remove("dataSource");
+        }
+        if (spec.hasNonNull("dataSource") && !spec.hasNonNull("dataSourceRef")) {
+            spec.set("dataSourceRef", spec.path("dataSource").deepCopy());
+        } else if (spec.path("dataSourceRef") instanceof ObjectNode reference
+                && !spec.hasNonNull("dataSource")
+                && reference.path("namespace").asString("").isEmpty()) {
+            ObjectNode copy = reference.deepCopy();
+            copy.remove("namespace");
+            spec.set("dataSource", copy);
+        }
+    }
+
+    @Override
+    public void validate(Field claim) {
         claimSpec(claim.at("spec"));
     }
 
@@ -106,8 +161,9 @@ public final class VolumeClaims {
         }
     }
 
-    public static void claimUpdate(Field claim, JsonNode old) {
-        claim(claim);
+    @Override
+    public void validateUpdate(Field claim, ObjectNode old) {
+        validate(claim);
         Field spec = claim.at("spec");
         JsonNode before = old.path("spec");
         ObjectNode now = (ObjectNode) spec.value().deepCopy();
@@ -183,7 +239,8 @@ public final class VolumeClaims {
         }
     }
 
-    public static void claimStatus(Field claim, JsonNode old) {
+    @Override
+    public void validateStatusUpdate(Field claim, ObjectNode old) {
         if (claim.at("spec").at("accessModes").empty()) {
             claim.at("spec").at("accessModes").required("");
         }
@@ -219,7 +276,8 @@ public final class VolumeClaims {
         return complaints.isEmpty();
     }
 
-    public static List<String> claimWarnings(JsonNode claim) {
+    @Override
+    public List<String> warnings(ObjectNode claim, @Nullable ObjectNode old) {
         List<String> warnings = new ArrayList<>();
         VolumeParts.deprecatedClass(claim, warnings);
         warnings.addAll(Field.warnings(claim, whole -> specWarnings(whole.at("spec"))));

@@ -2,8 +2,11 @@ package io.jarnetes.apiserver.server.registry.workloads;
 
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.declaration.Declaration;
+import io.jarnetes.apiserver.server.registry.generic.KindTraits.Generation;
 import io.jarnetes.apiserver.server.registry.pods.PodRules;
 import io.jarnetes.apiserver.server.registry.pods.WorkloadWarnings;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.CronSchedule;
@@ -17,17 +20,27 @@ import tools.jackson.databind.node.ObjectNode;
 /** CronJobs: schedules, time zones, names that leave room for a Job's suffix. */
 public final class CronJobStrategy implements Strategy {
 
+    public static final Declaration KIND =
+            Declaration.of("batch", "cronjobs")
+                    // Finalizers are checked below, so that a write to the status is exempt.
+                    .anyFinalizer()
+                    .generation(Generation.SPEC)
+                    .podSpec("spec.jobTemplate.spec.template.spec")
+                    .strategy(with -> new CronJobStrategy(new PodRules(with.allowPrivileged())));
+
     private static final int MAX_NAME = 52;
     private static final List<String> POLICIES = List.of("Allow", "Forbid", "Replace");
 
     private final JobRules jobs;
 
-    public CronJobStrategy(PodRules pods) {
+    private CronJobStrategy(PodRules pods) {
         this.jobs = new JobRules(pods);
     }
 
     @Override
-    public void validate(ObjectNode cronJob, FieldErrors errors) {
+    public void validate(Field whole) {
+        ObjectNode cronJob = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
         MetaValidation.validateFinalizers(cronJob, errors);
         JsonNode spec = cronJob.path("spec");
         schedule(spec, errors);
@@ -48,11 +61,6 @@ public final class CronJobStrategy implements Strategy {
             errors.invalid(
                     "metadata.name", name, "must be no more than " + MAX_NAME + " characters");
         }
-    }
-
-    @Override
-    public void validateUpdate(ObjectNode cronJob, ObjectNode old, FieldErrors errors) {
-        validate(cronJob, errors);
     }
 
     @Override

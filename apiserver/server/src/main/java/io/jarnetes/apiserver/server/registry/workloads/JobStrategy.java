@@ -4,8 +4,12 @@ import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.DeleteOptions;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.declaration.Declaration;
+import io.jarnetes.apiserver.server.registry.generic.KindTraits.Dependents;
+import io.jarnetes.apiserver.server.registry.generic.KindTraits.Generation;
 import io.jarnetes.apiserver.server.registry.pods.PodRules;
 import io.jarnetes.apiserver.server.registry.pods.WorkloadWarnings;
+import io.jarnetes.apiserver.server.registry.selectors.FieldLabels;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.InternalForm;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
@@ -25,12 +29,21 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class JobStrategy implements Strategy {
 
+    public static final Declaration KIND =
+            Declaration.of("batch", "jobs")
+                    .prefixInUpdates()
+                    .generation(Generation.SPEC)
+                    .dependents(Dependents.ORPHANED)
+                    .podSpec("spec.template.spec")
+                    .selectors(FieldLabels.of().count("status.successful", "status.succeeded"))
+                    .strategy(with -> new JobStrategy(new PodRules(with.allowPrivileged())));
+
     private static final String JOB_NAME = "batch.kubernetes.io/job-name";
     private static final String CONTROLLER_UID = "batch.kubernetes.io/controller-uid";
 
     private final JobRules rules;
 
-    public JobStrategy(PodRules pods) {
+    private JobStrategy(PodRules pods) {
         this.rules = new JobRules(pods);
     }
 
@@ -64,7 +77,9 @@ public final class JobStrategy implements Strategy {
     }
 
     @Override
-    public void validate(ObjectNode job, FieldErrors errors) {
+    public void validate(Field whole) {
+        ObjectNode job = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
         JsonNode spec = job.path("spec");
         if (!spec.path("manualSelector").asBoolean(false) && spec.hasNonNull("selector")) {
             generatedSelector(job, spec, errors);
@@ -125,13 +140,17 @@ public final class JobStrategy implements Strategy {
     }
 
     @Override
-    public void validateUpdate(ObjectNode job, ObjectNode old, FieldErrors errors) {
-        validate(job, errors);
+    public void validateUpdate(Field whole, ObjectNode old) {
+        ObjectNode job = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
+        validate(whole);
         rules.validateUpdate(job.path("spec"), old, "spec", errors);
     }
 
     @Override
-    public void validateStatusUpdate(ObjectNode job, ObjectNode old, FieldErrors errors) {
+    public void validateStatusUpdate(Field whole, ObjectNode old) {
+        ObjectNode job = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
         JobStatusRules.validate(job, old, errors);
     }
 

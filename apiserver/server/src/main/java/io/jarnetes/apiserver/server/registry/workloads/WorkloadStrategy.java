@@ -3,10 +3,9 @@ package io.jarnetes.apiserver.server.registry.workloads;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
-import io.jarnetes.apiserver.server.registry.generic.StatusStore;
 import io.jarnetes.apiserver.server.registry.pods.PodRules;
 import io.jarnetes.apiserver.server.registry.pods.WorkloadWarnings;
-import io.jarnetes.apiserver.server.registry.rules.CheckedStrategies;
+import io.jarnetes.apiserver.server.registry.rules.WorkKinds;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
 import io.jarnetes.apiserver.server.registry.volumes.VolumeClaims;
@@ -107,10 +106,11 @@ public final class WorkloadStrategy implements Strategy {
     }
 
     /** {@code daemonsets/status}: the template's generation belongs to the spec. */
-    public static void restrictDaemonSetStatus(
-            RequestContext context, ObjectNode set, ObjectNode old) {
-        StatusStore.keepBody(set, old);
-        setTemplateGeneration(set, templateGeneration(old));
+    @Override
+    public void prepareForStatusUpdate(RequestContext context, ObjectNode set, ObjectNode old) {
+        if (kind == Kind.DAEMON_SET) {
+            setTemplateGeneration(set, templateGeneration(old));
+        }
     }
 
     /** A DaemonSet counts the changes of its template in an annotation, which was once a field. */
@@ -125,7 +125,9 @@ public final class WorkloadStrategy implements Strategy {
     }
 
     @Override
-    public void validate(ObjectNode object, FieldErrors errors) {
+    public void validate(Field whole) {
+        ObjectNode object = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
         JsonNode spec = object.path("spec");
         switch (kind) {
             case DEPLOYMENT -> {
@@ -159,7 +161,9 @@ public final class WorkloadStrategy implements Strategy {
     }
 
     @Override
-    public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
+    public void validateUpdate(Field whole, ObjectNode old) {
+        ObjectNode object = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
         JsonNode selector = object.path("spec").path("selector");
         boolean other =
                 !Semantic.equalIn(
@@ -170,7 +174,7 @@ public final class WorkloadStrategy implements Strategy {
         if (other && kind == Kind.DAEMON_SET) {
             errors.invalid("spec.selector", selector, "field is immutable");
         }
-        validate(object, errors);
+        validate(whole);
         if (other && (kind == Kind.DEPLOYMENT || kind == Kind.REPLICA_SET)) {
             errors.invalid("spec.selector", selector, "field is immutable");
         }
@@ -180,34 +184,33 @@ public final class WorkloadStrategy implements Strategy {
     }
 
     @Override
-    public void validateStatusUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
+    public void validateStatusUpdate(Field whole, ObjectNode old) {
+        ObjectNode object = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
         JsonNode status = object.path("status");
         switch (kind) {
             case DEPLOYMENT ->
-                    CheckedStrategies.counters(
-                            status,
+                    WorkKinds.counters(
+                            whole.at("status"),
                             DEPLOYMENT_COUNTERS,
                             List.of("updatedReplicas", "readyReplicas", "availableReplicas"),
-                            "readyReplicas",
-                            errors);
+                            "readyReplicas");
             case REPLICA_SET ->
-                    CheckedStrategies.counters(
-                            status,
+                    WorkKinds.counters(
+                            whole.at("status"),
                             REPLICA_COUNTERS,
                             List.of("fullyLabeledReplicas", "readyReplicas", "availableReplicas"),
-                            "readyReplicas",
-                            errors);
+                            "readyReplicas");
             case STATEFUL_SET ->
-                    CheckedStrategies.counters(
-                            status,
+                    WorkKinds.counters(
+                            whole.at("status"),
                             STATEFUL_COUNTERS,
                             List.of(
                                     "readyReplicas",
                                     "currentReplicas",
                                     "updatedReplicas",
                                     "availableReplicas"),
-                            "status.readyReplicas",
-                            errors);
+                            "status.readyReplicas");
             case DAEMON_SET ->
                     DAEMON_COUNTERS.forEach(field -> nonNegative(status, "status", field, errors));
         }

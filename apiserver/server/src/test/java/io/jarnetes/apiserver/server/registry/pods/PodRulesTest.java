@@ -51,10 +51,9 @@ class PodRulesTest {
     @Test
     void aStoredPrivilegedContainerIsNoExcuse() {
         UpdateRules rules =
-                (object, old, found) ->
-                        new PodRules(false).validateTemplate(object, "template", found);
+                (object, old) -> new PodRules(false).validateTemplate(object.called("template"));
         FieldErrors errors = new FieldErrors();
-        rules.onlyNewErrors().validate((ObjectNode) TEMPLATE, (ObjectNode) TEMPLATE, errors);
+        rules.onlyNewErrors().validate(Field.of(TEMPLATE, errors), (ObjectNode) TEMPLATE);
         assertThat(errors.all())
                 .extracting(FieldError::detail)
                 .containsExactly("disallowed by cluster policy");
@@ -62,14 +61,13 @@ class PodRulesTest {
 
     @Test
     void aSecondStatusOfTheSameNameRevivesNoContainer() {
-        UpdateRules rules =
-                (now, old, errors) -> PodStatusRules.validate(Field.of(now, errors), old);
+        UpdateRules rules = PodStatusRules::validate;
         for (List<ObjectNode> change :
                 List.of(
                         List.of(inStates("terminated"), inStates("terminated", "running")),
                         List.of(inStates("running", "terminated"), inStates("running")))) {
             FieldErrors errors = new FieldErrors();
-            rules.onlyNewErrors().validate(change.getLast(), change.getFirst(), errors);
+            rules.onlyNewErrors().validate(Field.of(change.getLast(), errors), change.getFirst());
             assertThat(errors.all())
                     .extracting(FieldError::detail)
                     .containsExactly("may not be transitioned to non-terminated state");
