@@ -9,7 +9,7 @@ import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.schema.defaults.Defaults;
 import io.jarnetes.apiserver.server.admission.plugins.PodReferences;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
-import io.jarnetes.apiserver.server.registry.pods.PodRules;
+import io.jarnetes.apiserver.server.registry.core.pods.PodRules;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
 import io.jarnetes.apiserver.server.registry.validation.NameRule;

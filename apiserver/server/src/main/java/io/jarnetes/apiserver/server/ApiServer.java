@@ -9,7 +9,7 @@ import io.jarnetes.apiserver.server.http.Deadlines;
 import io.jarnetes.apiserver.server.http.HttpServer;
 import io.jarnetes.apiserver.server.lab.LabSettings;
 import io.jarnetes.apiserver.server.options.ApiServerConfig;
-import io.jarnetes.apiserver.server.registry.kinds.Declarations;
+import io.jarnetes.apiserver.server.registry.builtin.Declarations;
 import io.jarnetes.apiserver.server.storage.Storage;
 import io.jarnetes.apiserver.server.storage.encryption.Encryption;
 import io.jarnetes.base.ServerTime;

@@ -8,7 +8,7 @@ import io.jarnetes.apiserver.server.registry.ListOptions;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.managedfields.ServerSideApply;
-import io.jarnetes.apiserver.server.registry.services.ServiceStrategy;
+import io.jarnetes.apiserver.server.registry.core.services.Services;
 import io.jarnetes.apiserver.server.storage.Storage;
 import io.jarnetes.apiserver.server.storage.UnreadableValueException;
 import io.jarnetes.base.Supervisor;
@@ -182,7 +182,7 @@ public final class Bootstrap implements AutoCloseable {
                 "service-repair",
                 Hooks.SERVICE_REPAIR,
                 RENEW,
-                ServiceStrategy.repair(registry, clock, warnings)::run);
+                Services.repair(registry, clock, warnings)::run);
     }
 
     /**

@@ -2,7 +2,7 @@ package io.jarnetes.apiserver.server.customresources;
 
 import io.jarnetes.apiserver.server.customresources.schema.StructuralSchema;
 import io.jarnetes.apiserver.server.errors.Aggregate;
-import io.jarnetes.apiserver.server.registry.definitions.ApiApproval;
+import io.jarnetes.apiserver.server.registry.apiextensions.ApiApproval;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import java.util.Collection;

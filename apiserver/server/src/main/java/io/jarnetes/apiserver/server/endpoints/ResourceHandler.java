@@ -24,7 +24,7 @@ import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.Served;
 import io.jarnetes.apiserver.server.registry.ServedResources;
 import io.jarnetes.apiserver.server.registry.Store;
-import io.jarnetes.apiserver.server.registry.kinds.BuiltInRegistry;
+import io.jarnetes.apiserver.server.registry.builtin.BuiltInRegistry;
 import io.jarnetes.apiserver.server.registry.managedfields.ServerSideApply;
 import io.jarnetes.apiserver.server.storage.ListForms;
 import io.jarnetes.apiserver.server.storage.codec.VersionConverter;

@@ -2,8 +2,8 @@ package io.jarnetes.apiserver.server.endpoints;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.apiserver.server.registry.services.ServiceRepair;
-import io.jarnetes.apiserver.server.registry.services.ServiceStrategy;
+import io.jarnetes.apiserver.server.registry.core.services.ServiceRepair;
+import io.jarnetes.apiserver.server.registry.core.services.Services;
 import io.jarnetes.apiserver.server.storage.FakeEtcdKv;
 import io.jarnetes.base.ServerTime;
 import java.time.Duration;
@@ -24,8 +24,7 @@ class ServiceRepairTest {
     private final TestApi api = new TestApi(etcd, time.clock());
     private final List<String> reasons = new ArrayList<>();
     private final ServiceRepair repair =
-            ServiceStrategy.repair(
-                    api.registry(), time.clock(), (_, _, reason, _) -> reasons.add(reason));
+            Services.repair(api.registry(), time.clock(), (_, _, reason, _) -> reasons.add(reason));
 
     @AfterEach
     void close() {

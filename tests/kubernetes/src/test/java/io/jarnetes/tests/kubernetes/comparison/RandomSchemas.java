@@ -1,6 +1,6 @@
 package io.jarnetes.tests.kubernetes.comparison;
 
-import io.jarnetes.apiserver.server.registry.definitions.Keywords;
+import io.jarnetes.apiserver.server.registry.apiextensions.Keywords;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.List;

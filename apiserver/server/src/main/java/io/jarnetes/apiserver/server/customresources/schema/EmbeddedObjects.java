@@ -6,7 +6,7 @@ import io.jarnetes.apiserver.schema.codec.Decoded;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
-import io.jarnetes.apiserver.server.registry.definitions.DefinitionNames;
+import io.jarnetes.apiserver.server.registry.apiextensions.DefinitionNames;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
 import io.jarnetes.apiserver.server.registry.validation.NameRule;

@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.customresources.schema;
 
 import io.jarnetes.apiserver.server.errors.FieldError;
-import io.jarnetes.apiserver.server.registry.definitions.FieldPath;
+import io.jarnetes.apiserver.server.registry.apiextensions.FieldPath;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
 import tools.jackson.databind.JsonNode;

@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.customresources.schema;
 
 import io.jarnetes.apiserver.schema.codec.GoNumbers;
-import io.jarnetes.apiserver.server.registry.definitions.Keywords;
+import io.jarnetes.apiserver.server.registry.apiextensions.Keywords;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

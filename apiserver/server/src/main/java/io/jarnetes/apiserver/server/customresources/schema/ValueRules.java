@@ -2,7 +2,7 @@ package io.jarnetes.apiserver.server.customresources.schema;
 
 import io.jarnetes.apiserver.schema.codec.GoNumbers;
 import io.jarnetes.apiserver.server.formats.SchemaPattern;
-import io.jarnetes.apiserver.server.registry.definitions.SchemaFormats;
+import io.jarnetes.apiserver.server.registry.apiextensions.SchemaFormats;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

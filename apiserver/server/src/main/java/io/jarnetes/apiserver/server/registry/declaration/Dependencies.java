@@ -2,8 +2,6 @@ package io.jarnetes.apiserver.server.registry.declaration;
 
 import io.jarnetes.apiserver.server.registry.Environment;
 import io.jarnetes.apiserver.server.registry.Registry;
-import io.jarnetes.apiserver.server.registry.definitions.SchemaCheck;
-import io.jarnetes.apiserver.server.registry.services.ServiceSettings;
 import io.jarnetes.apiserver.server.storage.Storage;
 
 /**

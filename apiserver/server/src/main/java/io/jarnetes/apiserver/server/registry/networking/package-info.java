@@ -1,10 +1,4 @@
-/**
- * The rules of Ingresses and NetworkPolicies ({@code pkg/apis/networking/validation}).
- *
- * <p>Invariants: errors come in upstream's order and words; nothing is changed.
- *
- * <p>Threads: no state, shared by all requests.
- */
+/** The kinds of {@code networking.k8s.io}: Ingresses, NetworkPolicies and addresses. */
 @NullMarked
 package io.jarnetes.apiserver.server.registry.networking;
 

@@ -1,0 +1,148 @@
+package io.jarnetes.apiserver.server.registry.apiextensions;
+
+import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.registry.RequestContext;
+import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.declaration.Declaration;
+import io.jarnetes.apiserver.server.registry.declaration.SchemaCheck;
+import io.jarnetes.apiserver.server.registry.generic.KindTraits.Generation;
+import io.jarnetes.apiserver.server.registry.validation.Field;
+import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.kubemodel.Trees;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * CustomResourceDefinitions: a deleted one stays, with the condition Terminating, until its
+ * instances are gone.
+ */
+public final class CustomResourceDefinitions implements Strategy {
+
+    public static final Declaration KIND =
+            Declaration.of("apiextensions.k8s.io", "customresourcedefinitions")
+                    .anyFinalizer()
+                    .generation(Generation.SPEC)
+                    .conditionalUpdate()
+                    // The validation has finer rules for what a stored definition may keep.
+                    .refusesStoredErrors()
+                    .strategy(with ->
+                            new CustomResourceDefinitions(
+                                    with.environment()::now, with.defaults()));
+
+    private static final String CLEANUP = "customresourcecleanup.apiextensions.k8s.io";
+
+    private final Supplier<String> now;
+    private final SchemaCheck defaults;
+
+    /**
+     * @param now returns the current time in the form of {@code metav1.Time}
+     * @param defaults checks the default values of schemas
+     */
+    private CustomResourceDefinitions(Supplier<String> now, SchemaCheck defaults) {
+        this.now = now;
+        this.defaults = defaults;
+    }
+
+    @Override
+    public void prepareForCreate(RequestContext context, ObjectNode definition) {
+        ObjectNode status = definition.putObject("status");
+        status.putArray("conditions");
+        status.putObject("acceptedNames").put("plural", "").put("kind", "");
+        status.putArray("storedVersions");
+        noteStoredVersion(definition);
+    }
+
+    @Override
+    public void prepareForUpdate(RequestContext context, ObjectNode definition, ObjectNode old) {
+        noteStoredVersion(definition);
+    }
+
+    /**
+     * Adds the stored version to the status, which keeps all of them: objects may still be stored
+     * in each.
+     */
+    private static void noteStoredVersion(ObjectNode definition) {
+        ObjectNode status = Trees.child(definition, "status");
+        ArrayNode stored =
+                status.get("storedVersions") instanceof ArrayNode present
+                        ? present
+                        : status.putArray("storedVersions");
+        for (JsonNode version : definition.path("spec").path("versions")) {
+            String name = version.path("name").asString("");
+            boolean known = stored.valueStream().anyMatch(each -> each.asString("").equals(name));
+            if (version.path("storage").asBoolean(false)) {
+                if (!known) {
+                    stored.add(name);
+                }
+                return;
+            }
+        }
+    }
+
+    @Override
+    public void validate(Field whole) {
+        ObjectNode definition = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
+        DefinitionRules.validate(definition, null, defaults, errors);
+    }
+
+    @Override
+    public void validateUpdate(Field whole, ObjectNode old) {
+        ObjectNode definition = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
+        DefinitionRules.validate(definition, old, defaults, errors);
+        DefinitionRules.validateUpdate(definition, old, errors);
+    }
+
+    @Override
+    public void validateStatusUpdate(Field whole, ObjectNode old) {
+        ObjectNode definition = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
+        DefinitionRules.validateStatus(definition, errors);
+    }
+
+    @Override
+    public List<String> warnings(ObjectNode definition, @Nullable ObjectNode old) {
+        return SchemaFormats.warnings(definition, old);
+    }
+
+    @Override
+    public boolean deletesInTwoSteps() {
+        return true;
+    }
+
+    @Override
+    public void markDeleting(ObjectNode definition) {
+        List<String> finalizers = new ArrayList<>(Meta.finalizers(definition));
+        if (!finalizers.contains(CLEANUP)) {
+            finalizers.add(CLEANUP);
+            Meta.setFinalizers(definition, finalizers);
+        }
+        ObjectNode status = Trees.child(definition, "status");
+        ArrayNode conditions =
+                status.get("conditions") instanceof ArrayNode present
+                        ? present
+                        : status.putArray("conditions");
+        boolean marked =
+                conditions
+                        .valueStream()
+                        .anyMatch(each -> each.path("type").asString("").equals("Terminating"));
+        if (!marked) {
+            conditions
+                    .addObject()
+                    .put("type", "Terminating")
+                    .put("status", "True")
+                    .put("lastTransitionTime", now.get())
+                    .put("reason", "InstanceDeletionPending")
+                    .put(
+                            "message",
+                            "CustomResourceDefinition marked for deletion; CustomResource deletion"
+                                    + " will begin soon");
+        }
+    }
+}

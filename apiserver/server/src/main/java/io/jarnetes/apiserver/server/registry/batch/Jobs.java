@@ -1,0 +1,169 @@
+package io.jarnetes.apiserver.server.registry.batch;
+
+import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.registry.DeleteOptions;
+import io.jarnetes.apiserver.server.registry.RequestContext;
+import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.core.pods.PodRules;
+import io.jarnetes.apiserver.server.registry.core.pods.WorkloadWarnings;
+import io.jarnetes.apiserver.server.registry.declaration.Declaration;
+import io.jarnetes.apiserver.server.registry.generic.KindTraits.Dependents;
+import io.jarnetes.apiserver.server.registry.generic.KindTraits.Generation;
+import io.jarnetes.apiserver.server.registry.selectors.FieldLabels;
+import io.jarnetes.apiserver.server.registry.validation.Field;
+import io.jarnetes.apiserver.server.registry.validation.InternalForm;
+import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
+import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.kubemodel.LabelSelector;
+import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.syntax.NameRules;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Jobs: generated selectors, immutable templates, and dependents that aren't deleted by default.
+ */
+public final class Jobs implements Strategy {
+
+    public static final Declaration KIND =
+            Declaration.of("batch", "jobs")
+                    .prefixInUpdates()
+                    .generation(Generation.SPEC)
+                    .dependents(Dependents.ORPHANED)
+                    .podSpec("spec.template.spec")
+                    .selectors(FieldLabels.of().count("status.successful", "status.succeeded"))
+                    .strategy(with -> new Jobs(new PodRules(with.allowPrivileged())));
+
+    private static final String JOB_NAME = "batch.kubernetes.io/job-name";
+    private static final String CONTROLLER_UID = "batch.kubernetes.io/controller-uid";
+
+    private final JobRules rules;
+
+    private Jobs(PodRules pods) {
+        this.rules = new JobRules(pods);
+    }
+
+    @Override
+    public void prepareForCreate(RequestContext context, ObjectNode job) {
+        ObjectNode spec = Trees.child(job, "spec");
+        if (spec.path("manualSelector").asBoolean(false)) {
+            return;
+        }
+        ObjectNode template = Trees.child(spec, "template");
+        ObjectNode labels = Trees.child(Trees.child(template, "metadata"), "labels");
+        for (String name : List.of("job-name", JOB_NAME)) {
+            if (!labels.has(name)) {
+                labels.put(name, Meta.name(job));
+            }
+        }
+        for (String name : List.of("controller-uid", CONTROLLER_UID)) {
+            if (!labels.has(name)) {
+                labels.put(name, Meta.uid(job));
+            }
+        }
+        if (Meta.of(job).path("labels").isEmpty()) {
+            // If the client sent a template without labels, the defaults had nothing to copy. They
+            // would copy these only when the job is read.
+            Meta.of(job).set("labels", labels.deepCopy());
+        }
+        ObjectNode match = Trees.child(Trees.child(spec, "selector"), "matchLabels");
+        if (!match.has(CONTROLLER_UID)) {
+            match.put(CONTROLLER_UID, Meta.uid(job));
+        }
+    }
+
+    @Override
+    public void validate(Field whole) {
+        ObjectNode job = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
+        JsonNode spec = job.path("spec");
+        if (!spec.path("manualSelector").asBoolean(false) && spec.hasNonNull("selector")) {
+            generatedSelector(job, spec, errors);
+        }
+        rules.validateSpec(spec, "spec", errors);
+        if (!spec.hasNonNull("selector")) {
+            errors.required("spec.selector", "");
+        }
+        SelectorRules.validate(spec.path("selector"), "spec.selector", errors);
+        if (SelectorRules.isValid(spec.path("selector"))) {
+            SelectorRules.matchesTemplate(
+                    spec.path("selector"),
+                    spec.path("template").path("metadata").path("labels"),
+                    errors);
+        }
+        hostnames(job, spec, errors);
+    }
+
+    /**
+     * Checks host names: an indexed Job's pods are named after their indexes, the last of which is
+     * the longest.
+     */
+    private static void hostnames(ObjectNode job, JsonNode spec, FieldErrors errors) {
+        long completions = spec.path("completions").asLong(0);
+        if (!spec.path("completionMode").asString("").equals("Indexed") || completions <= 0) {
+            return;
+        }
+        String longest = Meta.name(job) + "-" + (completions - 1);
+        if (!NameRules.dns1123Label(longest).isEmpty()) {
+            errors.invalid(
+                    "metadata.name",
+                    Meta.name(job),
+                    "will not able to create pod with invalid DNS label: " + longest);
+        }
+    }
+
+    /** Without {@code manualSelector}, a Job's pods can't pass for those of another Job. */
+    private static void generatedSelector(ObjectNode job, JsonNode spec, FieldErrors errors) {
+        Field labels = new Field(spec, "spec", errors).at("template").at("metadata").at("labels");
+        Map<String, String> expected = new HashMap<>();
+        for (String key : List.of("controller-uid", "job-name", CONTROLLER_UID, JOB_NAME)) {
+            String value = key.endsWith("uid") ? Meta.uid(job) : Meta.name(job);
+            expected.put(key, value);
+            Field label = labels.key(key);
+            if (!label.set()) {
+                label.required("must be '" + value + "'");
+            } else if (!label.text().equals(value)) {
+                errors.invalid(
+                        label.path(),
+                        InternalForm.sorted(labels.value()),
+                        "must be '" + value + "'");
+            }
+        }
+        JsonNode selector = spec.path("selector");
+        if (SelectorRules.isValid(selector) && !LabelSelector.of(selector).matches(expected)) {
+            errors.invalid("spec.selector", selector, "`selector` not auto-generated");
+        }
+    }
+
+    @Override
+    public void validateUpdate(Field whole, ObjectNode old) {
+        ObjectNode job = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
+        validate(whole);
+        rules.validateUpdate(job.path("spec"), old, "spec", errors);
+    }
+
+    @Override
+    public void validateStatusUpdate(Field whole, ObjectNode old) {
+        ObjectNode job = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
+        JobStatusRules.validate(job, old, errors);
+    }
+
+    @Override
+    public List<String> warnings(ObjectNode job, @Nullable ObjectNode old) {
+        return WorkloadWarnings.job(job, old);
+    }
+
+    @Override
+    public List<String> warningsOnDelete(DeleteOptions options) {
+        return List.of(
+                "child pods are preserved by default when jobs are deleted; set"
+                        + " propagationPolicy=Background to remove them or set"
+                        + " propagationPolicy=Orphan to suppress this warning");
+    }
+}

@@ -1,0 +1,334 @@
+package io.jarnetes.apiserver.server.registry.core.volumes;
+
+import io.jarnetes.apiserver.server.errors.FieldError;
+import io.jarnetes.apiserver.server.registry.Environment;
+import io.jarnetes.apiserver.server.registry.RequestContext;
+import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.declaration.Declaration;
+import io.jarnetes.apiserver.server.registry.validation.Field;
+import io.jarnetes.apiserver.server.registry.validation.InternalForm;
+import io.jarnetes.apiserver.server.registry.validation.NodeLabels;
+import io.jarnetes.apiserver.server.registry.validation.NodeSelectorRules;
+import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.apiserver.server.tree.Semantic;
+import io.jarnetes.kubemodel.Quantity;
+import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.syntax.NameRules;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** PersistentVolumes. */
+public final class PersistentVolumes implements Strategy {
+
+    public static final Declaration KIND =
+            Declaration.of("", "persistentvolumes")
+                    .prefixInUpdates()
+                    .returnsDeleted()
+                    .strategy(with -> new PersistentVolumes(with.environment()));
+
+    private static final List<String> RECLAIM = List.of("Delete", "Recycle", "Retain");
+
+    /** Sources that are accepted but no longer work, in upstream's order. */
+    private static final List<Map.Entry<String, String>> GONE =
+            List.of(
+                    Map.entry("cephfs", "v1.28, non-functional in v1.31+"),
+                    Map.entry("photonPersistentDisk", "v1.11, non-functional in v1.16+"),
+                    Map.entry("scaleIO", "v1.16, non-functional in v1.22+"),
+                    Map.entry("storageOS", "v1.22, non-functional in v1.25+"),
+                    Map.entry("glusterfs", "v1.25, non-functional in v1.26+"),
+                    Map.entry("rbd", "v1.28, non-functional in v1.31+"));
+
+    /** The sources of a volume, in the order in which upstream checks them. */
+    private static final List<String> SOURCES =
+            List.of(
+                    "hostPath",
+                    "gcePersistentDisk",
+                    "awsElasticBlockStore",
+                    "glusterfs",
+                    "flocker",
+                    "nfs",
+                    "rbd",
+                    "quobyte",
+                    "cephfs",
+                    "iscsi",
+                    "cinder",
+                    "fc",
+                    "flexVolume",
+                    "azureFile",
+                    "vsphereVolume",
+                    "photonPersistentDisk",
+                    "portworxVolume",
+                    "azureDisk",
+                    "scaleIO",
+                    "local",
+                    "storageos",
+                    "csi");
+
+    private static final String MOUNT_OPTIONS = "volume.beta.kubernetes.io/mount-options";
+
+    /** Sources that support the annotation for mount options. */
+    private static final List<String> MOUNTED =
+            List.of(
+                    "gcePersistentDisk",
+                    "awsElasticBlockStore",
+                    "glusterfs",
+                    "nfs",
+                    "rbd",
+                    "quobyte",
+                    "iscsi",
+                    "cinder",
+                    "cephfs",
+                    "azureFile",
+                    "vsphereVolume",
+                    "azureDisk",
+                    "photonPersistentDisk");
+
+    private static final String PHASE_TIME = "lastPhaseTransitionTime";
+    private static final String INLINE = " in the context of inline volumes";
+    private static final String EXPAND_SECRET = "controllerExpandSecretRef";
+
+    private final Environment environment;
+
+    private PersistentVolumes(Environment environment) {
+        this.environment = environment;
+    }
+
+    @Override
+    public void prepareForCreate(RequestContext context, ObjectNode volume) {
+        volume.putObject("status").put("phase", "Pending").put(PHASE_TIME, environment.now());
+    }
+
+    /** Records when the volume entered its phase, unless the client sends a time with it. */
+    @Override
+    public void prepareForStatusUpdate(RequestContext context, ObjectNode volume, ObjectNode old) {
+        ObjectNode status = Trees.child(volume, "status");
+        ObjectNode before = Trees.child(old, "status");
+        boolean same = status.path("phase").equals(before.path("phase"));
+        if (same && !status.hasNonNull(PHASE_TIME)) {
+            Meta.copyField(before, status, PHASE_TIME);
+        } else if (!same
+                && (!status.hasNonNull(PHASE_TIME)
+                        || status.path(PHASE_TIME).equals(before.path(PHASE_TIME)))) {
+            status.put(PHASE_TIME, environment.now());
+        }
+    }
+
+    /** Checks the annotation for mount options, which is older than the field. */
+    private static void mountOptions(Field volume) {
+        Field options = volume.at("metadata").at("annotations").at(MOUNT_OPTIONS);
+        if (options.set() && MOUNTED.stream().noneMatch(each -> volume.at("spec").at(each).set())) {
+            options.forbidden("may not specify mount options for this volume type");
+        }
+    }
+
+    @Override
+    public void validate(Field volume) {
+        Field spec = volume.at("spec");
+        spec.at("accessModes").needed();
+        VolumeParts.accessModes(spec.at("accessModes"));
+        capacity(spec.at("capacity"));
+        if (!spec.at("persistentVolumeReclaimPolicy").empty()) {
+            spec.at("persistentVolumeReclaimPolicy").supported(RECLAIM);
+        }
+        Field affinity = spec.at("nodeAffinity");
+        if (affinity.at("required").set()) {
+            NodeSelectorRules.validate(
+                    affinity.at("required").value(), affinity.path() + ".required", spec.errors());
+        } else if (affinity.set()) {
+            affinity.at("required").required("must specify required node constraints");
+        }
+        source(spec, volume.at("metadata").at("name").text());
+        Field path = spec.at("hostPath").at("path");
+        if (spec.at("persistentVolumeReclaimPolicy").text().equals("Recycle")
+                && isRoot(path.text())) {
+            spec.at("persistentVolumeReclaimPolicy")
+                    .forbidden("may not be 'recycle' for a hostPath mount of '/'");
+        }
+        if (!spec.at("storageClassName").empty()) {
+            spec.at("storageClassName").follows(NameRules::dns1123Subdomain);
+        }
+        spec.at("volumeMode").supported(VolumeParts.MODES);
+        attributesClass(spec);
+        mountOptions(volume);
+    }
+
+    private static boolean isRoot(String path) {
+        return path.startsWith("/")
+                && Arrays.stream(path.split("/"))
+                        .allMatch(part -> part.isEmpty() || part.equals("."));
+    }
+
+    private static void attributesClass(Field spec) {
+        Field name = spec.at("volumeAttributesClassName");
+        if (name.set() && name.empty()) {
+            name.required("an empty string is disallowed");
+        }
+        name.unlessEmpty(NameRules::dns1123Subdomain);
+        if (name.set() && !spec.at("csi").set()) {
+            spec.at("csi").required("has to be specified when using volumeAttributesClassName");
+        }
+    }
+
+    /** Checks the spec of a volume that exists only inside a VolumeAttachment. */
+    public static void inline(Field spec) {
+        notInline(spec.at("claimRef"));
+        notInline(spec.at("capacity"));
+        if (!spec.at("csi").set()) {
+            spec.at("csi").required("has to be specified" + INLINE);
+        }
+        spec.at("accessModes").needed();
+        VolumeParts.accessModes(spec.at("accessModes"));
+        Field reclaim = spec.at("persistentVolumeReclaimPolicy");
+        if (!reclaim.empty() && !reclaim.text().equals("Retain")) {
+            reclaim.forbidden("may only be Retain" + INLINE);
+        }
+        notInline(spec.at("nodeAffinity"));
+        source(spec, "");
+        notInline(spec.at("storageClassName"));
+        Field mode = spec.at("volumeMode");
+        if (mode.set() && !mode.text().equals("Filesystem")) {
+            mode.forbidden("may not specify volumeMode other than Filesystem" + INLINE);
+        }
+    }
+
+    private static void notInline(Field field) {
+        if (field.set()) {
+            field.forbidden("may not be specified" + INLINE);
+        }
+    }
+
+    private static void capacity(Field capacity) {
+        capacity.needed();
+        if (!capacity.at("storage").set() || capacity.value().size() > 1) {
+            FieldError wrong =
+                    FieldError.notSupported(
+                            capacity.path(),
+                            capacity.set() ? capacity.value() : null,
+                            List.of("storage"));
+            capacity.errors().add(wrong);
+        }
+        for (Field amount : capacity.entries().values()) {
+            Quantity quantity = amount.quantity();
+            VolumeParts.basic(amount, quantity);
+            VolumeParts.positive(amount, quantity);
+        }
+    }
+
+    private static void source(Field spec, String name) {
+        int sources = 0;
+        for (String type : SOURCES) {
+            Field source = spec.at(type);
+            if (!source.set()) {
+                continue;
+            }
+            // Upstream lets a flexVolume pass beside a source that it has checked earlier.
+            if (sources++ > 0 && !type.equals("flexVolume")) {
+                source.called(spec.path() + "." + (type.equals("cephfs") ? "cephFS" : type))
+                        .forbidden("may not specify more than 1 volume type");
+                continue;
+            }
+            VolumeDrivers.ofVolume(type, spec, name);
+            if (type.equals("local") && !spec.at("nodeAffinity").set()) {
+                spec.at("nodeAffinity").required("Local volume requires node affinity");
+            }
+        }
+        if (sources == 0) {
+            spec.required("must specify a volume type");
+        }
+    }
+
+    @Override
+    public void validateUpdate(Field volume, ObjectNode old) {
+        validate(volume);
+        Field spec = volume.at("spec");
+        JsonNode before = old.path("spec");
+        boolean same =
+                SOURCES.stream()
+                        .allMatch(type ->
+                                Semantic.equalIn(
+                                        "core.v1.PersistentVolumeSpec",
+                                        type,
+                                        Trees.object()
+                                                .set(
+                                                        type,
+                                                        immutable(
+                                                                spec.value().path(type),
+                                                                before.path(type))),
+                                        before));
+        if (!same) {
+            String diff = InternalForm.diff("PersistentVolumeSource", before, spec.value());
+            spec.called("spec.persistentvolumesource")
+                    .forbidden("spec.persistentvolumesource is immutable after creation\n" + diff);
+        }
+        spec.at("volumeMode").called("volumeMode").unchanged(before.path("volumeMode"));
+        sameNodes(spec.at("nodeAffinity").called("nodeAffinity"), before.path("nodeAffinity"));
+        if (before.hasNonNull("volumeAttributesClassName")
+                && !spec.at("volumeAttributesClassName").set()) {
+            spec.at("volumeAttributesClassName")
+                    .forbidden("update from non-nil value to nil is forbidden");
+        }
+    }
+
+    /** The source without a new secret for expansion, which can be set once. */
+    private static JsonNode immutable(JsonNode source, JsonNode before) {
+        if (source instanceof ObjectNode object && !before.hasNonNull(EXPAND_SECRET)) {
+            return object.deepCopy().without(EXPAND_SECRET);
+        }
+        return source;
+    }
+
+    /** Once a volume has a node affinity, only the deprecated names of labels in it can change. */
+    private static void sameNodes(Field affinity, JsonNode old) {
+        JsonNode renamed = old.deepCopy();
+        List<JsonNode> before = renamed.findParents("key");
+        List<JsonNode> now = affinity.value().findParents("key");
+        for (int i = 0; i < Math.min(before.size(), now.size()); i++) {
+            String key = Trees.text(now.get(i), "key");
+            if (key.equals(NodeLabels.stableName(Trees.text(before.get(i), "key")))) {
+                ((ObjectNode) before.get(i)).put("key", key);
+            }
+        }
+        if (old.isObject()
+                && !Semantic.equal("core.v1.VolumeNodeAffinity", affinity.value(), renamed)) {
+            affinity.invalidAs(
+                    "VolumeNodeAffinity",
+                    Field.IMMUTABLE + ", except for updating from beta label to GA");
+        }
+    }
+
+    @Override
+    public List<String> warnings(ObjectNode volume, @Nullable ObjectNode old) {
+        List<String> warnings = new ArrayList<>();
+        VolumeParts.deprecatedClass(volume, warnings);
+        if (Trees.present(volume, "metadata", "annotations", MOUNT_OPTIONS)) {
+            warnings.add(
+                    "metadata.annotations["
+                            + MOUNT_OPTIONS
+                            + "]: deprecated since v1.31; use \"mountOptions\" attribute instead");
+        }
+        if (volume.at("/spec/persistentVolumeReclaimPolicy").asString("").equals("Recycle")) {
+            warnings.add(
+                    "spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated."
+                            + " Instead, the recommended approach is to use dynamic provisioning.");
+        }
+        JsonNode terms = volume.at("/spec/nodeAffinity/required/nodeSelectorTerms");
+        for (int i = 0; i < terms.size(); i++) {
+            NodeSelectorRules.warn(
+                    terms.get(i),
+                    "spec.nodeAffinity.required.nodeSelectorTerms[" + i + "]",
+                    false,
+                    warnings);
+        }
+        for (Map.Entry<String, String> gone : GONE) {
+            if (volume.path("spec").hasNonNull(gone.getKey().replace("storageOS", "storageos"))) {
+                warnings.add("spec." + gone.getKey() + ": deprecated in " + gone.getValue());
+            }
+        }
+        return warnings;
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * The rules of dynamic resource allocation: classes and slices of devices, and claims for them.
- * Only {@code AdminAccess} reads other objects.
- */
-@NullMarked
-package io.jarnetes.apiserver.server.registry.devices;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,185 @@
+package io.jarnetes.apiserver.server.registry.resource;
+
+import static io.jarnetes.apiserver.server.registry.resource.DeviceParts.MAX_ITEMS;
+import static io.jarnetes.apiserver.server.registry.resource.DeviceParts.list;
+import static io.jarnetes.apiserver.server.registry.resource.DeviceParts.part;
+import static io.jarnetes.apiserver.server.registry.resource.DeviceParts.set;
+
+import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.core.volumes.VolumeDrivers;
+import io.jarnetes.apiserver.server.registry.declaration.Declaration;
+import io.jarnetes.apiserver.server.registry.generic.KindTraits.Generation;
+import io.jarnetes.apiserver.server.registry.selectors.FieldLabels;
+import io.jarnetes.apiserver.server.registry.validation.Field;
+import io.jarnetes.apiserver.server.registry.validation.NodeSelectorRules;
+import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.syntax.NameRules;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/** ResourceSlices, in which drivers publish devices and the nodes that reach them. */
+public final class ResourceSlices implements Strategy {
+
+    public static final Declaration KIND =
+            Declaration.of("resource.k8s.io", "resourceslices")
+                    .generation(Generation.SPEC)
+                    .returnsDeleted()
+                    .disabled(
+                            "spec.devices.*.attributes.*.bools|ints|strings|versions",
+                            "spec.devices.*.nodeAllocatableResourceMappings")
+                    .disabledCountAsChanges()
+                    .selectors(FieldLabels.of("spec.driver", "spec.nodeName"))
+                    .strategy(_ -> new ResourceSlices());
+
+    private static final int MAX_DEVICES = 128;
+    private static final int MAX_COMPLEX_DEVICES = 64;
+    private static final int MAX_COUNTER_SETS = 8;
+    private static final int MAX_CONSUMED_SETS = 2;
+    private static final int MAX_TAINTS = 16;
+    private static final String PER_DEVICE =
+            "`perDeviceNodeSelection` is set to true in the ResourceSlice spec";
+
+    private ResourceSlices() {}
+
+    @Override
+    public void validate(Field slice) {
+        validateUpdate(slice, (ObjectNode) slice.value());
+    }
+
+    /** A node may write the slices that name it, so a slice can't move to another one. */
+    @Override
+    public void validateUpdate(Field slice, ObjectNode old) {
+        Field spec = slice.at("spec");
+        VolumeDrivers.csiName(spec.at("driver"));
+        pool(spec.at("pool"));
+        spec.at("pool").at("name").unchanged(old.at("/spec/pool/name"));
+        spec.at("driver").unchanged(old.at("/spec/driver"));
+        spec.at("nodeName").unchanged(old.at("/spec/nodeName"));
+        sliceNodes(spec);
+        Field devices = spec.at("devices");
+        if (devices.set() && spec.at("sharedCounters").set()) {
+            part(spec, "").invalid("only one of `sharedCounters` or `devices` is allowed");
+        }
+        boolean complex =
+                devices.items().stream()
+                        .anyMatch(each ->
+                                !each.at("taints").empty() || !each.at("consumesCounters").empty());
+        set(
+                devices,
+                complex ? MAX_COMPLEX_DEVICES : MAX_DEVICES,
+                "name",
+                each -> device(each, spec.at("perDeviceNodeSelection").flag()));
+        counters(spec.at("sharedCounters"), MAX_COUNTER_SETS, "name");
+    }
+
+    private static void pool(Field pool) {
+        DeviceParts.pool(pool.at("name"));
+        DeviceParts.positive(pool.at("resourceSliceCount"));
+        if (pool.at("generation").number() < 0) {
+            pool.at("generation").invalid("must be greater than or equal to zero");
+        }
+    }
+
+    private static void sliceNodes(Field spec) {
+        List<String> ways = ways(spec, "must be either unset or set to a non-empty string");
+        Field terms = spec.at("nodeSelector").at("nodeSelectorTerms");
+        if (spec.at("nodeSelector").set() && terms.value().size() != 1) {
+            terms.invalidAs("NodeSelectorTerm", "must have exactly one node selector term");
+        }
+        String one =
+                "exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required";
+        oneWay(spec, ways, ways.isEmpty() ? one : one + ", but multiple fields are set");
+    }
+
+    /** Checks the fields that select nodes, and returns those that are used. */
+    private static List<String> ways(Field owner, String ifNameEmpty) {
+        List<String> ways = new ArrayList<>();
+        Field name = owner.at("nodeName");
+        name.ifSet(
+                text -> text.isEmpty() ? List.of(ifNameEmpty) : NameRules.dns1123Subdomain(text));
+        if (!name.empty()) {
+            ways.add("nodeName");
+        }
+        Field selector = owner.at("nodeSelector");
+        if (selector.set()) {
+            ways.add("nodeSelector");
+            NodeSelectorRules.validate(selector.value(), selector.path(), selector.errors());
+        }
+        for (String flag : List.of("allNodes", "perDeviceNodeSelection")) {
+            if (owner.at(flag).flag()) {
+                ways.add(flag);
+            } else if (owner.at(flag).set()) {
+                owner.at(flag).invalid("must be either unset or set to true");
+            }
+        }
+        return ways;
+    }
+
+    private static void oneWay(Field owner, List<String> ways, String detail) {
+        if (ways.isEmpty()) {
+            owner.required(detail);
+        } else if (ways.size() > 1) {
+            part(owner, "{`" + String.join("`, `", ways) + "`}").invalid(detail);
+        }
+    }
+
+    private static void device(Field device, boolean selectsNodes) {
+        device.at("name").follows(NameRules::dns1123Label);
+        DeviceValues.validate(device);
+        list(device.at("taints"), MAX_TAINTS, ResourceSlices::taint);
+        counters(device.at("consumesCounters"), MAX_CONSUMED_SETS, "counterSet");
+        if (selectsNodes) {
+            oneWay(
+                    device,
+                    ways(device, "must not be empty"),
+                    "exactly one of `nodeName`, `nodeSelector`, or `allNodes` is required when "
+                            + PER_DEVICE);
+        } else if (Stream.of("nodeName", "nodeSelector", "allNodes")
+                .anyMatch(device.value()::hasNonNull)) {
+            device.errors()
+                    .invalid(
+                            device.path(),
+                            null,
+                            "`nodeName`, `nodeSelector` and `allNodes` can only be set if "
+                                    + PER_DEVICE);
+        }
+        DeviceParts.bindingConditions(device);
+    }
+
+    private static void taint(Field taint) {
+        taint.at("key").follows(NameRules::qualifiedName);
+        taint.at("value").follows(NameRules::labelValue);
+        taint.at("effect").oneOf(DeviceParts.EFFECTS);
+    }
+
+    private static void counters(Field sets, int max, String key) {
+        set(
+                sets,
+                max,
+                key,
+                each -> {
+                    each.at(key).needed(NameRules::dns1123Label);
+                    Field counters = each.at("counters");
+                    counters.needed();
+                    if (counters.maxItems(MAX_ITEMS)) {
+                        for (String name : counters.value().propertyNames()) {
+                            part(counters, name).follows(NameRules::dns1123Label);
+                        }
+                    }
+                });
+    }
+
+    @Override
+    public List<String> warnings(ObjectNode slice, @Nullable ObjectNode old) {
+        String driver = Trees.text(slice, "spec", "driver");
+        return driver.equals(driver.toLowerCase(Locale.ROOT))
+                ? List.of()
+                : List.of(
+                        "spec.driver: driver names should be lowercase; \"%s\" contains uppercase characters"
+                                .formatted(driver));
+    }
+}
