@@ -19,10 +19,11 @@ import io.jarnetes.apiserver.server.registry.RegistryTable;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.ServedResources;
 import io.jarnetes.apiserver.server.registry.Store;
-import io.jarnetes.apiserver.server.registry.conversion.BuiltInConverter;
-import io.jarnetes.apiserver.server.registry.generic.ScaleStore;
 import io.jarnetes.apiserver.server.registry.builtin.BuiltInRegistry;
 import io.jarnetes.apiserver.server.registry.builtin.Declarations;
+import io.jarnetes.apiserver.server.registry.conversion.BuiltInConverter;
+import io.jarnetes.apiserver.server.registry.generic.ScaleStore;
+import io.jarnetes.apiserver.server.registry.selectors.FieldLabels;
 import io.jarnetes.apiserver.server.storage.StoredObject;
 import io.jarnetes.apiserver.server.storage.codec.StorageCodec;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
@@ -126,10 +127,15 @@ final class FrozenResources implements ServedResources, ServedResources.Snapshot
                 keys,
                 prefix(resource),
                 entry -> decode(storage, entry),
-                resource.custom()
-                        ? customs.fieldLabels(resource)
-                        : Declarations.of(resource).selectors(),
+                selectors(resource),
                 found);
+    }
+
+    private FieldLabels selectors(ResourceDefinition resource) {
+        if (resource.custom()) {
+            return customs.fieldLabels(resource);
+        }
+        return resource.isStored() ? Declarations.of(resource).selectors() : FieldLabels.METADATA;
     }
 
     /** All subresources that can be read show the object itself, except for its Scale. */
