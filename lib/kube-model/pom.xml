@@ -16,5 +16,10 @@
       <groupId>io.jarnetes</groupId>
       <artifactId>base</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.jarnetes</groupId>
+      <artifactId>tests-support</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

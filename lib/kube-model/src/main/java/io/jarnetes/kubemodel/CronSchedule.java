@@ -4,9 +4,11 @@ import io.jarnetes.text.GoDuration;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
+import java.time.zone.ZoneOffsetTransition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -123,23 +125,39 @@ public final class CronSchedule {
         if (every != null) {
             return Optional.of(after.truncatedTo(ChronoUnit.SECONDS).plus(every));
         }
-        ZonedDateTime at = after.atZone(zone).truncatedTo(ChronoUnit.MINUTES).plusMinutes(1);
+        ZonedDateTime at = skip(after.atZone(zone), ChronoUnit.MINUTES);
         int lastYear = at.getYear() + SEARCHED_YEARS;
-        // Each step skips a whole month, day or hour if that doesn't match.
         while (at.getYear() <= lastYear) {
             if (!fields.get(MONTH).has(at.getMonthValue())) {
-                at = at.plusMonths(1).withDayOfMonth(1).truncatedTo(ChronoUnit.DAYS);
+                at = skip(at, ChronoUnit.MONTHS);
             } else if (!runsOn(at)) {
-                at = at.plusDays(1).truncatedTo(ChronoUnit.DAYS);
+                at = skip(at, ChronoUnit.DAYS);
             } else if (!fields.get(HOUR).has(at.getHour())) {
-                at = at.plusHours(1).truncatedTo(ChronoUnit.HOURS);
+                at = skip(at, ChronoUnit.HOURS);
             } else if (!fields.get(MINUTE).has(at.getMinute())) {
-                at = at.plusMinutes(1);
+                at = skip(at, ChronoUnit.MINUTES);
             } else {
                 return Optional.of(at.toInstant());
             }
         }
         return Optional.empty();
+    }
+
+    /**
+     * The start of the next minute, hour, day or month, or the moment when the clocks change if
+     * that comes first. Up to that moment the offset is fixed, so every step moves forward, and
+     * none passes over a time that the clocks show twice.
+     */
+    private ZonedDateTime skip(ZonedDateTime from, ChronoUnit unit) {
+        LocalDateTime local = from.toLocalDateTime();
+        LocalDateTime start =
+                unit == ChronoUnit.MONTHS
+                        ? local.toLocalDate().withDayOfMonth(1).atStartOfDay()
+                        : local.truncatedTo(unit);
+        Instant next = start.plus(1, unit).toInstant(from.getOffset());
+        ZoneOffsetTransition change = zone.getRules().nextTransition(from.toInstant());
+        boolean changesFirst = change != null && change.getInstant().isBefore(next);
+        return (changesFirst ? change.getInstant() : next).atZone(zone);
     }
 
     /**

@@ -1,16 +1,21 @@
 package io.jarnetes.kubemodel;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.tests.support.RandomInput;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
+import java.time.zone.ZoneOffsetTransition;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -111,7 +116,7 @@ class CronScheduleTest {
         return values;
     }
 
-    private static String field(SplittableRandom random, int least, int most, int open) {
+    private static String field(RandomGenerator random, int least, int most, int open) {
         if (random.nextInt(10) < open) {
             return "*";
         }
@@ -159,5 +164,53 @@ class CronScheduleTest {
     @ValueSource(strings = "0 0 30 2 *")
     void impossibleDatesHaveNoNextTime(String schedule) {
         assertThat(CronSchedule.parse(schedule, ZoneOffset.UTC).next(Instant.EPOCH)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        // The clocks go back from 02:00 to 01:30.
+        "Australia/Lord_Howe, 0 12 * * *, 2027-04-03T01:00:00Z, 2027-04-04T01:30:00Z",
+        "Australia/Lord_Howe, 45 1 * * *, 2027-04-03T14:45:00Z, 2027-04-03T15:15:00Z",
+        // Midnight comes twice.
+        "America/Havana, 0 0 * * 0, 2026-10-31T12:00:00Z, 2026-11-01T04:00:00Z",
+        // December 30 was left out.
+        "Pacific/Apia, 0 0 30 12 *, 2011-12-01T00:00:00Z, 2012-12-29T10:00:00Z"
+    })
+    void unusualChangesOfTheClocks(ZoneId zone, String schedule, Instant after, Instant next) {
+        assertThat(CronSchedule.parse(schedule, zone).next(after)).contains(next);
+    }
+
+    @Test
+    @Tag("random")
+    void nextTimeEqualsTheScanAtChangesOfTheClocks() {
+        List<String> zones = ZoneId.getAvailableZoneIds().stream().sorted().toList();
+        RandomInput.of(
+                        "cron in all zones",
+                        random -> {
+                            ZoneId zone = ZoneId.of(zones.get(random.nextInt(zones.size())));
+                            // Since 1973, all offsets have been whole minutes.
+                            Instant at = Instant.ofEpochSecond(random.nextLong(1L << 27, 1L << 31));
+                            ZoneOffsetTransition change = zone.getRules().nextTransition(at);
+                            Instant after =
+                                    (change == null ? at : change.getInstant())
+                                            .minusSeconds(random.nextInt(100_000));
+                            return "%s %s %s %s * * %s"
+                                    .formatted(
+                                            zone,
+                                            after,
+                                            field(random, 0, 59, 2),
+                                            field(random, 0, 23, 2),
+                                            field(random, 0, 6, 6))
+                                    .getBytes(UTF_8);
+                        })
+                .feedText(
+                        1000,
+                        text -> {
+                            String[] parts = text.split(" ", 3);
+                            ZoneId zone = ZoneId.of(parts[0]);
+                            Instant after = Instant.parse(parts[1]);
+                            assertThat(CronSchedule.parse(parts[2], zone).next(after))
+                                    .contains(scanned(parts[2], zone, after));
+                        });
     }
 }
