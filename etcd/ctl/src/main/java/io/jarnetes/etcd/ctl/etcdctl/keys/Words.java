@@ -9,8 +9,9 @@ import java.util.regex.Pattern;
 
 /** Splits a line of input into words like upstream does; quotes keep words together. */
 final class Words {
+    /** Possessive, because Java would otherwise recurse for each character between the quotes. */
     private static final Pattern WORD =
-            Pattern.compile("\"(?:[^\"\\\\]|\\\\.)*\"|'[^']*'|[^'\"\\s]\\S*[^'\"\\s]?");
+            Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"|'[^']*'|[^'\"\\s]\\S*[^'\"\\s]?");
 
     private Words() {}
 
