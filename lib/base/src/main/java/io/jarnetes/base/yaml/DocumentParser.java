@@ -22,13 +22,13 @@ import org.yaml.snakeyaml.parser.ParserImpl;
 /** Builds the nodes of documents from SnakeYAML's events. */
 final class DocumentParser {
 
-    /** Half of a surrogate pair, by which JSON escapes characters beyond U+FFFF. */
-    private static final Pattern SURROGATE = Pattern.compile("\\\\u[dD][89a-fA-F]");
+    /** An escape. The group is for half of a surrogate pair, as JSON writes it beyond U+FFFF. */
+    private static final Pattern ESCAPE =
+            Pattern.compile("(?s)\\\\(?:((?:u|U0000)[dD][89a-fA-F])|.)");
 
     private static final Pattern ANCHOR = Pattern.compile("[0-9A-Za-z_-]+");
 
     private final ParserImpl events;
-    private final boolean surrogates;
     private final Map<String, YamlNode> anchors = new HashMap<>();
     private int depth;
     private int lastLine;
@@ -36,7 +36,6 @@ final class DocumentParser {
     private DocumentParser(String text) {
         LoaderOptions options = new LoaderOptions();
         options.setCodePointLimit(Integer.MAX_VALUE);
-        this.surrogates = SURROGATE.matcher(text).find();
         this.events = new ParserImpl(new TabScanner(text, options));
     }
 
@@ -149,13 +148,23 @@ final class DocumentParser {
         return new YamlNode.Alias(line, name, target);
     }
 
-    private static boolean half(int c) {
-        return Character.isSurrogate((char) c);
+    /** In the value, two escaped halves look like the character itself, so this reads the text. */
+    private static boolean escapesSurrogate(ScalarEvent quoted) {
+        int[] text = quoted.getEndMark().getBuffer();
+        int closing = quoted.getEndMark().getPointer() - 1;
+        // The event begins at its anchor or tag, and a comment may follow those.
+        int opening = closing - 1;
+        while (text[opening] != '"' || opening > 0 && text[opening - 1] == '\\') {
+            opening--;
+        }
+        return ESCAPE.matcher(new String(text, opening, closing - opening))
+                .results()
+                .anyMatch(escape -> escape.group(1) != null);
     }
 
     private YamlNode.Scalar scalar(int line, ScalarEvent event) throws YamlException {
         boolean escapes = event.getScalarStyle() == DumperOptions.ScalarStyle.DOUBLE_QUOTED;
-        if (surrogates && escapes && event.getValue().chars().anyMatch(DocumentParser::half)) {
+        if (escapes && escapesSurrogate(event)) {
             // YAML writes these characters with \\U, and Go's library accepts nothing else.
             throw YamlException.of("found invalid Unicode character escape code");
         }

@@ -100,4 +100,14 @@ class YamlTest {
         assertThatThrownBy(() -> Yaml.read(text.toString().getBytes(UTF_8)))
                 .hasMessage("yaml: document contains excessive aliasing");
     }
+
+    @Test
+    void onlyARealEscapeOfASurrogateIsRefused() throws YamlException {
+        assertThat(Yaml.values("- '\\ud83c'\n- &a # \"\\ud83c\n  \"\\\\ud83c \\\"👋\""))
+                .isEqualTo(List.of("\\ud83c", "\\ud83c \"👋"));
+        for (String escape : List.of("\\ud83c\\udf89", "\\\\\\ud83c", "\\U0000D83C \\\"")) {
+            assertThatThrownBy(() -> Yaml.values('"' + escape + '"'))
+                    .hasMessage("yaml: found invalid Unicode character escape code");
+        }
+    }
 }
