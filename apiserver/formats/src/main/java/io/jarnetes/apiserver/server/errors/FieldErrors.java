@@ -13,9 +13,11 @@ public final class FieldErrors {
     public static final FieldError TOO_MANY =
             new FieldError(FieldError.Type.TOO_MANY, "<nil>", null, "further errors are not shown");
 
-    private static final int MAX_CHARACTERS = 1 << 20;
+    /** How much is said about one object. Whoever collects texts for this list stops there too. */
+    public static final int MAX_CHARACTERS = 1 << 20;
 
     private long characters;
+    private long warningCharacters;
     private final List<FieldError> errors = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
 
@@ -73,7 +75,10 @@ public final class FieldErrors {
 
     /** Warns the client of something that is allowed for now. */
     public void warn(String text) {
-        warnings.add(text);
+        if (warningCharacters <= MAX_CHARACTERS) {
+            warnings.add(text);
+            warningCharacters += text.length();
+        }
     }
 
     public List<String> warnings() {

@@ -2,7 +2,7 @@ package io.jarnetes.apiserver.server.customresources.schema;
 
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.text.GoFloat;
-import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
  * Limits of numbers: {@code minimum}, {@code maximum}, {@code multipleOf} and the formats. For a
  * number that is written as an integer, upstream cuts the fractions off the limits.
  */
-record NumberRules(JsonNode value, String path, List<FieldError> errors) {
+record NumberRules(JsonNode value, String path, Consumer<FieldError> errors) {
 
     private static final double MAX_EXACT_INTEGER = 0x1p53 - 1;
     private static final double TOLERANCE = 1e-9;
@@ -55,7 +55,7 @@ record NumberRules(JsonNode value, String path, List<FieldError> errors) {
                 };
         if (!fits) {
             String detail = format.isEmpty() ? "(default format)" : "with format " + format;
-            errors.add(
+            errors.accept(
                     FieldError.invalid(
                             "",
                             "",
@@ -77,7 +77,7 @@ record NumberRules(JsonNode value, String path, List<FieldError> errors) {
                         : (int) Math.signum(value.doubleValue() - limit);
         if (side == outside || (exclusive && side == 0)) {
             String relation = word + (exclusive ? " than " : " than or equal to ");
-            errors.add(SchemaErrors.inBody(path, value, "should be " + relation + text(limit)));
+            errors.accept(SchemaErrors.inBody(path, value, "should be " + relation + text(limit)));
         }
     }
 
@@ -85,14 +85,15 @@ record NumberRules(JsonNode value, String path, List<FieldError> errors) {
         boolean integer = value.isIntegralNumber();
         if (integer ? factor < 1 : factor <= 0) {
             String detail = "factor MultipleOf declared for " + path + " must be positive: ";
-            errors.add(
+            errors.accept(
                     new FieldError(
                             FieldError.Type.INVALID, path, text(factor), detail + text(factor)));
             return;
         }
         double times = factor < 1 ? 1 / factor * value.doubleValue() : value.doubleValue() / factor;
         if (integer ? value.longValue() % (long) factor != 0 : !isWhole(times)) {
-            errors.add(SchemaErrors.inBody(path, value, "should be a multiple of " + text(factor)));
+            errors.accept(
+                    SchemaErrors.inBody(path, value, "should be a multiple of " + text(factor)));
         }
     }
 

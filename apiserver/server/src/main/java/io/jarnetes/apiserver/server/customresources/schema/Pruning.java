@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.customresources.schema;
 
+import io.jarnetes.apiserver.server.errors.FieldErrors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ public final class Pruning {
 
     private final List<String> unknown = new ArrayList<>();
     private final boolean stored;
+    private long characters;
 
     private Pruning(boolean stored) {
         this.stored = stored;
@@ -96,12 +98,14 @@ public final class Pruning {
         }
         if (schema != null || (parent != null && parent.allowsOthers() != null)) {
             if (value.isContainer()) {
-                value(value, schema, SchemaErrors.child(path, name), stored && schema == null);
+                String below = SchemaErrors.child(path, SchemaErrors.key(name));
+                value(value, schema, below, stored && schema == null);
             }
             return true;
         }
-        if (!preserves) {
+        if (!preserves && characters <= FieldErrors.MAX_CHARACTERS) {
             unknown.add(SchemaErrors.child(path, name));
+            characters += unknown.getLast().length();
         }
         return preserves;
     }

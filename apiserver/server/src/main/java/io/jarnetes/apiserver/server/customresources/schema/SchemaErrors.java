@@ -8,7 +8,17 @@ final class SchemaErrors {
     /** How upstream prints the path of an error that belongs to no field. */
     static final String NO_FIELD = "<nil>";
 
+    /** Every value below a key has the key in its path, so a longer one is cut off. */
+    private static final int MAX_KEY_CHARACTERS = 1024;
+
     private SchemaErrors() {}
+
+    /** A map's key as a path shows it. */
+    static String key(String name) {
+        return name.length() <= MAX_KEY_CHARACTERS
+                ? name
+                : name.substring(0, name.offsetByCodePoints(MAX_KEY_CHARACTERS - 1, 1)) + "...";
+    }
 
     /** Joins two paths, each of which may be empty. */
     static String child(String path, String name) {
@@ -17,7 +27,9 @@ final class SchemaErrors {
 
     /** The path of a declared field, {@code a.b}, or of a map's entry, {@code a[b]}. */
     static String member(String path, String name, StructuralSchema parent) {
-        return parent.properties().containsKey(name) ? child(path, name) : path + "[" + name + "]";
+        return parent.properties().containsKey(name)
+                ? child(path, name)
+                : path + "[" + key(name) + "]";
     }
 
     /** An error whose path starts at a value, with the path of that value in front. */

@@ -18,7 +18,11 @@ public final class SchemaValidation {
     /** What every value other than null adds to {@link #score}. */
     private static final int SCORE_OF_VALUE = 4;
 
+    /** More than {@link FieldErrors} takes, so that it says that the list is cut off. */
+    private static final long MAX_CHARACTERS = 2L * FieldErrors.MAX_CHARACTERS;
+
     private final List<FieldError> errors = new ArrayList<>();
+    private long characters;
 
     /**
      * Grows with each check that applied, by upstream's weights. If no alternative fits, the client
@@ -57,10 +61,22 @@ public final class SchemaValidation {
     }
 
     private void place(Correlation place, String path) {
+        if (characters > MAX_CHARACTERS) {
+            return;
+        }
         int before = errors.size();
+        long charactersBefore = characters;
         value(place, path);
         if (errors.size() > before && place.old() != null && place.unchanged()) {
             errors.subList(before, errors.size()).clear();
+            characters = charactersBefore;
+        }
+    }
+
+    private void add(FieldError error) {
+        if (characters <= MAX_CHARACTERS) {
+            errors.add(error);
+            characters += error.toString().length();
         }
     }
 
@@ -83,7 +99,7 @@ public final class SchemaValidation {
             text(value.stringValue(), rules, path);
         } else if (value.isNumber()) {
             score += 2;
-            new NumberRules(value, path, errors).check(place.schema());
+            new NumberRules(value, path, this::add).check(place.schema());
         } else if (value.isArray()) {
             list(place, rules, path);
         }
@@ -95,7 +111,7 @@ public final class SchemaValidation {
 
     private boolean passes(@Nullable FieldError error) {
         if (error != null) {
-            errors.add(error);
+            add(error);
         }
         return error == null;
     }
@@ -104,16 +120,16 @@ public final class SchemaValidation {
         score += rules.format().isEmpty() ? 1 : 2;
         long length = text.codePointCount(0, text.length());
         if (rules.maxLength() != null && length > rules.maxLength()) {
-            errors.add(FieldError.tooLong(path, rules.maxLength().intValue()));
+            add(FieldError.tooLong(path, rules.maxLength().intValue()));
         } else if (rules.minLength() != null && length < rules.minLength()) {
-            errors.add(
+            add(
                     SchemaErrors.inBody(
                             path, text, "should be at least " + rules.minLength() + " chars long"));
         } else if (rules.pattern() != null && !rules.pattern().occursIn(text)) {
-            errors.add(SchemaErrors.inBody(path, text, "should match '" + rules.pattern() + "'"));
+            add(SchemaErrors.inBody(path, text, "should match '" + rules.pattern() + "'"));
         }
         if (!StringFormats.holds(rules.format(), text)) {
-            errors.add(TypeRules.mismatch(path, rules.format(), text));
+            add(TypeRules.mismatch(path, rules.format(), text));
         }
     }
 
@@ -136,9 +152,10 @@ public final class SchemaValidation {
             if (field != null) {
                 // Upstream has a dot in front of a map's key, even at the start of a path.
                 boolean declared = schema.properties().containsKey(name);
-                place(field, declared ? SchemaErrors.child(path, name) : path + "." + name);
+                String key = SchemaErrors.key(name);
+                place(field, declared ? SchemaErrors.child(path, key) : path + "." + key);
             } else if (Boolean.FALSE.equals(schema.allowsOthers())) {
-                errors.add(
+                add(
                         FieldError.invalid(
                                 path,
                                 name,
@@ -147,7 +164,7 @@ public final class SchemaValidation {
         }
         for (String name : rules.required()) {
             if (!object.has(name)) {
-                errors.add(FieldError.required(SchemaErrors.child(path, name), ""));
+                add(FieldError.required(SchemaErrors.child(path, name), ""));
             }
         }
     }
@@ -155,11 +172,10 @@ public final class SchemaValidation {
     private void size(
             int size, @Nullable Long least, @Nullable Long most, String what, String path) {
         if (least != null && size < least) {
-            errors.add(
-                    SchemaErrors.inBody(path, size, "should have at least " + least + " " + what));
+            add(SchemaErrors.inBody(path, size, "should have at least " + least + " " + what));
         }
         if (most != null && size > most) {
-            errors.add(FieldError.tooMany(path, size, most.intValue()));
+            add(FieldError.tooMany(path, size, most.intValue()));
         }
     }
 
@@ -227,11 +243,11 @@ public final class SchemaValidation {
     }
 
     private void include(SchemaValidation other) {
-        errors.addAll(other.errors);
+        other.errors.forEach(this::add);
         score += other.score;
     }
 
     private void composite(String path, String message) {
-        errors.add(FieldError.invalid("", "", GoQuote.of(path) + " " + message));
+        add(FieldError.invalid("", "", GoQuote.of(path) + " " + message));
     }
 }
