@@ -84,6 +84,9 @@ public final class MemberJson {
      */
     public static Member decode(byte[] json) {
         JsonNode tree = tree(json);
+        if (!tree.path("id").isIntegralNumber()) {
+            throw new IllegalArgumentException("a member's id should be a whole number");
+        }
         return merge(new Member(tree.path("id").bigIntegerValue().longValue()), tree);
     }
 
