@@ -109,7 +109,7 @@ public record ManifestReview(Manifests manifests) {
     }
 
     private static String whySimulated(Manifest manifest) {
-        String program = manifest.program().replaceFirst(".*/", "");
+        String program = manifest.program().replaceFirst("^.*/", "");
         return ComponentOptions.PROGRAMS.contains(program)
                 ? "this Pod is simulated; a real kubelet would run %1$s in it, but here only the Pod kube-system/%1$s does"
                         .formatted(program)

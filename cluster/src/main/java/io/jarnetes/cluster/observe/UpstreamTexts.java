@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class UpstreamTexts {
     /** What the API server puts before the error of an admission plugin. */
     private static final String WRAPPING =
-            "(?:Internal error occurred: |[\\w.-]+(?: \"[^\"]*\")? is (?:forbidden|invalid): (?:: )?)*";
+            "(?:Internal error occurred: |[\\w.-]+(?: \"[^\"]*\")? is (?:forbidden|invalid): (?:: )?)*+";
 
     /** The error of a policy's expression, or of a webhook's match condition. */
     private static final String FAILED_EXPRESSION = "[^']*expression '.*' resulted in error: .*";

@@ -64,7 +64,7 @@ public record CommandName(String text) {
 
     /** The name for a shell in another folder, where a relative path would be wrong. */
     public String fromAnyFolder(ShellSyntax syntax) {
-        if (text.matches("[\\w.-]+(/[\\w.-]+)+")) {
+        if (text.matches("[\\w.-]+(/[\\w.-]+)++")) {
             return syntax.quoted(Path.of(text).toAbsolutePath().normalize());
         }
         return text.startsWith(JAVA)

@@ -53,4 +53,11 @@ OTHER             | ``      | pods "x" is forbidden: the label says failed quota
         assertThat(UpstreamTexts.alarms(errors))
                 .containsExactly(new Alarm(Health.NOSPACE, 0), new Alarm(Health.CORRUPT, -1));
     }
+
+    @Test
+    void aRefusalMayHaveAnyNumberOfPrefixes() {
+        String prefix = "Internal error occurred: ";
+        assertThat(UpstreamTexts.refusal(prefix.repeat(20_000) + "no").by())
+                .isEqualTo(UpstreamTexts.refusal(prefix + "no").by());
+    }
 }

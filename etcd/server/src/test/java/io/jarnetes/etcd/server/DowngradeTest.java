@@ -54,6 +54,7 @@ class DowngradeTest {
         try (TestCluster cluster = TestCluster.steady(dir, 3).startAll()) {
             awaitVersion(cluster, "3.6.0");
             URI endpoint = cluster.endpoints().getFirst();
+            downgrade(endpoint, DowngradeAction.VALIDATE, "3.5.0-rc" + ".1".repeat(50_000));
             downgrade(endpoint, DowngradeAction.ENABLE, "3.5");
             // The second error comes from a cluster that has already lowered its version.
             assertThatThrownBy(() -> downgrade(endpoint, DowngradeAction.ENABLE, "3.5"))

@@ -19,7 +19,7 @@ public final class VersionFlags {
     public static final String GATES = "feature-gates";
 
     /** Upstream allows a "v" and a suffix, but no patch version other than 0. */
-    private static final String VERSION = "v?1\\.(\\d{1,4})(?:\\.0+)*(?:[^.\\d].*)?";
+    private static final String VERSION = "v?1\\.(\\d{1,4})(?:\\.0+)*+(?:[^.\\d].*)?";
 
     /**
      * @param warnings about values without effect

@@ -19,7 +19,7 @@ final class Hosts {
      * exactly.
      */
     private static final Pattern HOST =
-            Pattern.compile("[a-z0-9_][-a-z0-9_]*(\\.[a-z0-9_][-a-z0-9_]*)*");
+            Pattern.compile("[a-z0-9_][-a-z0-9_]*(\\.[a-z0-9_][-a-z0-9_]*)*+");
 
     private Hosts() {}
 

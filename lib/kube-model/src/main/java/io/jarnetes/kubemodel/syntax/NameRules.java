@@ -239,7 +239,7 @@ public final class NameRules {
         if (!port.matches("[-a-z0-9]+")) {
             errors.add("must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)");
         }
-        if (!port.matches(".*[a-z].*")) {
+        if (port.chars().noneMatch(c -> c >= 'a' && c <= 'z')) {
             errors.add("must contain at least one letter (a-z)");
         }
         if (port.contains("--")) {

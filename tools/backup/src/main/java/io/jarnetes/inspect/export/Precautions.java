@@ -91,7 +91,7 @@ record Precautions(Export export, Parts parts, boolean batch) {
                 custom.computeIfAbsent(
                                 new Served(
                                         crd(item),
-                                        Ref.text(name, "/apiVersion").replaceFirst(".*/", "")),
+                                        Ref.text(name, "/apiVersion").replaceFirst("^.*/", "")),
                                 _ -> new ArrayList<>())
                         .add(name);
             }

@@ -36,7 +36,7 @@ record PlainMarkdown(CommandName program, int width) {
                     .includeSourceSpans(IncludeSourceSpans.BLOCKS_AND_INLINES)
                     .maxInlineNesting(MAX_NESTING)
                     .build();
-    private static final Pattern WORD = Pattern.compile(" *+(?:`[^`]*+`|[^ ])++");
+    private static final Pattern WORD = Pattern.compile("\\G *+(?:`[^`]*+`|[^ ])++");
 
     String render(String markdown) {
         List<String> out = new ArrayList<>();

@@ -21,7 +21,7 @@ final class PathParser {
 
     private static final String ENDS_NAME = " \t\r\n.,[]$@{}";
     private static final Pattern SLICE = Pattern.compile("(-?\\d*+)(?::(-?\\d*+))?(?::(-?\\d*+))?");
-    private static final Pattern COMPARISON = Pattern.compile("([^!<>=]++)([!<>=]+)(.+)");
+    private static final Pattern COMPARISON = Pattern.compile("([^!<>=]++)(?=.*+\\z)([!<>=]+)(.+)");
     private static final Pattern KEY = Pattern.compile("'[^']*+'");
 
     private final String text;

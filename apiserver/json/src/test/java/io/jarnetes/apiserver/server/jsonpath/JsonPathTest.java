@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.jsonpath;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -84,5 +85,13 @@ class JsonPathTest {
         RandomInput.ofText("JSONPath", examples, tokens)
                 .refusedWith(JsonPathException.class)
                 .feedText(5_000, text -> JsonPath.parse(text).find(DOCUMENT));
+    }
+
+    @Test
+    void aLongOperatorTakesLinearTime() {
+        String text = ".a[?(@.b" + "=".repeat(500_000) + "\n1)]";
+        RandomInput.of("long operators", _ -> text.getBytes(UTF_8))
+                .refusedWith(JsonPathException.class)
+                .feedText(1, JsonPath::parse);
     }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 /** The flags of {@code kube-apiserver} that say where and how objects are stored. */
 final class EtcdFlags {
 
-    private static final String OVERRIDE = "[^/#]*/[^/#]*#[^#;]+(;[^#;]+)*";
+    private static final String OVERRIDE = "[^/#]*/[^/#]*#[^#;]+(;[^#;]+)*+";
 
     private final Flag<List<String>> servers;
     private final Flag<String> authorities;

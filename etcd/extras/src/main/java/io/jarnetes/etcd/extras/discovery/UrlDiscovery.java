@@ -39,7 +39,7 @@ final class UrlDiscovery extends Registry implements AutoCloseable {
      */
     UrlDiscovery(String url, String proxy, Waiter waiter, Log log) {
         super(waiter, log);
-        this.url = url.replaceFirst("/+$", "");
+        this.url = url.replaceFirst("(?<!/)/+$", "");
         this.waiter = waiter;
         String proxyUrl = proxy.contains("://") ? proxy : "http://" + proxy;
         this.http = new UrlClient(null, proxy.isEmpty() ? null : GoUrl.uri(proxyUrl));
@@ -102,7 +102,7 @@ final class UrlDiscovery extends Registry implements AutoCloseable {
                 nodes.stream()
                         .map(node ->
                                 new Registered(
-                                        node.path("key").asString("").replaceFirst(".*/", ""),
+                                        node.path("key").asString("").replaceFirst("^.*/", ""),
                                         node.path("value").asString("")))
                         .filter(member -> !member.id().equals("_config"))
                         .toList(),

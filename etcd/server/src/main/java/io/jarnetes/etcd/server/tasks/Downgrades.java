@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 
 /** Carries out Maintenance.Downgrade, which takes a cluster back by one minor version. */
 public final class Downgrades {
-    private static final String IDENTIFIERS = "([0-9A-Za-z-]+(\\.[0-9A-Za-z-]+)*)?";
+    private static final String IDENTIFIERS = "([0-9A-Za-z-]+(\\.[0-9A-Za-z-]+)*+)?";
 
     /**
      * A version as upstream's semver library accepts it, or only major and minor, such as "3.5".

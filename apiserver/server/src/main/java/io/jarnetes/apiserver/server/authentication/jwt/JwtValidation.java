@@ -85,7 +85,7 @@ final class JwtValidation {
     }
 
     private static String bare(String url) {
-        return url.replaceFirst("/+$", "");
+        return url.replaceFirst("(?<!/)/+$", "");
     }
 
     private void url(String field, String text, List<String> disallowed) {

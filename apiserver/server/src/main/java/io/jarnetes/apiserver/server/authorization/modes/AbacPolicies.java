@@ -82,7 +82,8 @@ public final class AbacPolicies implements Authorizer {
                 return matches(nonResourcePath, asked.path())
                         || (nonResourcePath.endsWith(ALL)
                                 && asked.path()
-                                        .startsWith(nonResourcePath.replaceFirst("\\*+$", "")));
+                                        .startsWith(
+                                                nonResourcePath.replaceFirst("(?<!\\*)\\*+$", "")));
             }
             return matches(namespace, asked.namespace())
                     && matches(resource, asked.resource())

@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 final class EnvRules {
 
     private static final Pattern NAME = Pattern.compile("[ -<>-~]+");
-    private static final Pattern SUBSCRIPT = Pattern.compile("(.+)\\['(.+)'\\]");
+    private static final Pattern SUBSCRIPT = Pattern.compile("(?>(.+?)\\[')(.+)'\\]");
 
     /** All fields of a pod that the downward API knows. */
     private static final List<String> LABELS =

@@ -18,7 +18,7 @@ final class PathWarnings {
      */
     private record File(String path, String source) {
         File {
-            path = path.endsWith("/") ? path.replaceFirst("/+$", "") : path;
+            path = path.endsWith("/") ? path.replaceFirst("(?<!/)/+$", "") : path;
         }
 
         boolean overlaps(File other) {
