@@ -25,5 +25,10 @@
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.jarnetes</groupId>
+      <artifactId>tests-support</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -9,6 +9,7 @@ import io.jarnetes.kubemodel.LabelSelector;
 import io.jarnetes.scheduler.framework.NodeInfo;
 import io.jarnetes.scheduler.framework.PodInfo;
 import io.jarnetes.scheduler.framework.Snapshot;
+import io.jarnetes.tests.support.RandomInput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -265,5 +267,24 @@ class ConfigFileTest {
                 .containsExactly("TaintToleration");
         assertThat(profile.scores()).extracting(score -> score.weight()).containsExactly(1);
         assertThat(profile.limits().candidates(100)).as("nodes for preemption").isZero();
+    }
+
+    @Test
+    @Tag("random")
+    void damagedFiles() {
+        String example =
+                """
+                {apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration,
+                 leaderElection: {leaseDuration: 15s}, podMaxBackoffSeconds: 20, profiles: [{schedulerName: a,
+                  plugins: {score: {disabled: [{name: "*"}], enabled: [{name: NodeResourcesFit, weight: 2}]}},
+                  pluginConfig: [{name: NodeResourcesFit, args: {scoringStrategy: {type: MostAllocated,
+                   resources: [{name: cpu, weight: 1}]}}}]}]}
+                """;
+        RandomInput.ofText(
+                        "the scheduler's files",
+                        List.of(example),
+                        List.of("[", "{},", "~", "9", "-", ".", "a: b,"))
+                .refusedWith(IOException.class)
+                .feedText(1000, text -> ConfigFile.parse(text, "file"));
     }
 }

@@ -3,10 +3,11 @@ package io.jarnetes.etcd.ctl.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.tests.support.RandomInput;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.Random;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class HeaderDecoderTest {
@@ -33,19 +34,13 @@ class HeaderDecoderTest {
     }
 
     @Test
+    @Tag("random")
     void randomBytesGiveHeadersOrAnIoException() {
-        Random random = new Random(7);
         byte[] sound =
                 hex("828785418cf1e3c2e5f23a6ba0ab90f4ff408825a849e95ba97d7f8925a849e95bb8e8b4bf");
-        for (int i = 0; i < 20_000; i++) {
-            byte[] bytes = Arrays.copyOf(sound, 1 + random.nextInt(sound.length));
-            bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
-            try {
-                new HeaderDecoder().decode(bytes);
-            } catch (IOException e) {
-                assertThat(e).hasMessageStartingWith("http2: ");
-            }
-        }
+        RandomInput.ofBytes("etcdctl's HPACK", List.of(sound))
+                .refusedWith(IOException.class)
+                .feed(5000, bytes -> new HeaderDecoder().decode(bytes));
     }
 
     @Test

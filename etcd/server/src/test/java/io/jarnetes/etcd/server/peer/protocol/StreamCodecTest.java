@@ -11,13 +11,17 @@ import io.jarnetes.etcd.raft.message.Message;
 import io.jarnetes.etcd.raft.message.MessageType;
 import io.jarnetes.etcd.raft.message.Snapshot;
 import io.jarnetes.etcd.raft.message.SnapshotMetadata;
+import io.jarnetes.tests.support.RandomInput;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class StreamCodecTest {
     private static final long LOCAL = 2;
@@ -165,5 +169,27 @@ final class StreamCodecTest {
         assertThatThrownBy(() -> new MessageDecoder(1000).decode(tooLong, m -> {}))
                 .isInstanceOf(PeerProtocolException.class)
                 .hasMessageContaining("1001 bytes");
+    }
+
+    @ParameterizedTest
+    @Tag("random")
+    @ValueSource(booleans = {false, true})
+    void damagedStreams(boolean shortened) {
+        StreamEncoder encoder = shortened ? new MsgAppV2Encoder() : new MessageEncoder();
+        ByteBuf wire = Unpooled.buffer();
+        appends().forEach(message -> encoder.encode(message, wire));
+        RandomInput.ofBytes(
+                        shortened ? "streams of appends" : "streams of messages",
+                        List.of(ByteBufUtil.getBytes(wire)))
+                .refusedWith(PeerProtocolException.class)
+                .feed(
+                        2000,
+                        bytes -> {
+                            StreamDecoder decoder =
+                                    shortened
+                                            ? new MsgAppV2Decoder(LOCAL, REMOTE)
+                                            : new MessageDecoder(1 << 20);
+                            decoder.decode(Unpooled.wrappedBuffer(bytes), _ -> {});
+                        });
     }
 }
