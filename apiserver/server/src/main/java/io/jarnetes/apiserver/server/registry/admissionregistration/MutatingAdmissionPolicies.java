@@ -23,11 +23,6 @@ public final class MutatingAdmissionPolicies implements Strategy {
     private MutatingAdmissionPolicies() {}
 
     @Override
-    public List<String> warnings(ObjectNode object, @Nullable ObjectNode old) {
-        return WebhookRules.nameWarnings(object);
-    }
-
-    @Override
     public void validate(Field policy) {
         mutatingSpec(policy, true);
     }
@@ -80,7 +75,12 @@ public final class MutatingAdmissionPolicies implements Strategy {
         }
         Field wrong = mutation.at(other);
         if (wrong.set()) {
-            wrong.errors().invalid(wrong.path(), "{" + other + "}", "must not be specified" + type);
+            wrong.invalid("{" + other + "}", "must not be specified" + type);
         }
+    }
+
+    @Override
+    public List<String> warnings(ObjectNode object, @Nullable ObjectNode old) {
+        return WebhookRules.nameWarnings(object);
     }
 }

@@ -22,14 +22,14 @@ public final class MutatingAdmissionPolicyBindings implements Strategy {
     private MutatingAdmissionPolicyBindings() {}
 
     @Override
-    public List<String> warnings(ObjectNode object, @Nullable ObjectNode old) {
-        return WebhookRules.nameWarnings(object);
-    }
-
-    @Override
     public void validate(Field binding) {
         Field spec = binding.at("spec");
         PolicyRules.binding(spec);
         PolicyRules.changesOnly(spec.at("matchResources"));
+    }
+
+    @Override
+    public List<String> warnings(ObjectNode object, @Nullable ObjectNode old) {
+        return WebhookRules.nameWarnings(object);
     }
 }

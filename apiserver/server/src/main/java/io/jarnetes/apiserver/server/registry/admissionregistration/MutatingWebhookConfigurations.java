@@ -1,15 +1,10 @@
 package io.jarnetes.apiserver.server.registry.admissionregistration;
 
-import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.declaration.Declaration;
 import io.jarnetes.apiserver.server.registry.generic.KindTraits.Generation;
-import io.jarnetes.apiserver.server.registry.validation.Field;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Configurations of mutating admission webhooks. */
-public final class MutatingWebhookConfigurations implements Strategy {
+public final class MutatingWebhookConfigurations {
 
     public static final Declaration KIND =
             Declaration.of("admissionregistration.k8s.io", "mutatingwebhookconfigurations")
@@ -17,22 +12,7 @@ public final class MutatingWebhookConfigurations implements Strategy {
                     .anyFinalizer()
                     .generation(Generation.EXACT_BODY)
                     .conditionalUpdate()
-                    .strategy(_ -> new MutatingWebhookConfigurations());
+                    .strategy(_ -> new WebhookRules());
 
     private MutatingWebhookConfigurations() {}
-
-    @Override
-    public List<String> warnings(ObjectNode object, @Nullable ObjectNode old) {
-        return WebhookRules.nameWarnings(object);
-    }
-
-    @Override
-    public void validate(Field object) {
-        WebhookRules.create(object);
-    }
-
-    @Override
-    public void validateUpdate(Field object, ObjectNode old) {
-        WebhookRules.update(object, old);
-    }
 }

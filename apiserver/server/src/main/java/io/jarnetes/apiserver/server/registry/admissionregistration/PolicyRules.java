@@ -5,7 +5,6 @@ import io.jarnetes.apiserver.server.admission.matching.RequestTypes;
 import io.jarnetes.apiserver.server.admission.policies.PolicyLanguage;
 import io.jarnetes.apiserver.server.cel.Expressions;
 import io.jarnetes.apiserver.server.cel.types.FieldNames;
-import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
 import io.jarnetes.apiserver.server.tree.Semantic;
@@ -92,7 +91,7 @@ final class PolicyRules {
 
     private static void joined(Field field, String value, String intro, List<String> complaints) {
         if (!complaints.isEmpty()) {
-            field.errors().invalid(field.path(), value, intro + String.join(",", complaints));
+            field.invalid(value, intro + String.join(",", complaints));
         }
     }
 
@@ -101,7 +100,7 @@ final class PolicyRules {
         for (String name : List.of("namespaceSelector", "objectSelector")) {
             Field selector = match.at(name);
             if (selector.set()) {
-                SelectorRules.validate(selector.value(), selector.path(), selector.errors());
+                SelectorRules.validate(selector);
             } else {
                 selector.required("");
             }
@@ -139,9 +138,9 @@ final class PolicyRules {
         if (conditions.empty()) {
             return;
         }
-        int count = conditions.value().size();
+        int count = conditions.size();
         if (count > MAX_CONDITIONS) {
-            conditions.errors().add(FieldError.tooMany(conditions.path(), count, MAX_CONDITIONS));
+            conditions.tooMany(count, MAX_CONDITIONS);
         }
         Expressions language = Expressions.over(RequestTypes.of(params, true));
         Set<String> names = new HashSet<>();
@@ -167,7 +166,7 @@ final class PolicyRules {
 
     static void complain(Field expression, String text, String error) {
         if (!error.isEmpty()) {
-            expression.errors().invalid(expression.path(), text, error);
+            expression.invalid(text, error);
         }
     }
 
@@ -211,7 +210,7 @@ final class PolicyRules {
             }
         }
         if (selector.set()) {
-            SelectorRules.validate(selector.value(), selector.path(), selector.errors());
+            SelectorRules.validate(selector);
             if (!name.empty()) {
                 selector.forbidden(EITHER);
             }

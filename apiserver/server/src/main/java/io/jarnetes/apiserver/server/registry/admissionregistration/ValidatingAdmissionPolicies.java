@@ -41,11 +41,6 @@ public final class ValidatingAdmissionPolicies implements Strategy {
     private ValidatingAdmissionPolicies() {}
 
     @Override
-    public List<String> warnings(ObjectNode object, @Nullable ObjectNode old) {
-        return WebhookRules.nameWarnings(object);
-    }
-
-    @Override
     public void validate(Field policy) {
         validatingSpec(policy, true);
     }
@@ -68,13 +63,10 @@ public final class ValidatingAdmissionPolicies implements Strategy {
             return;
         }
         validations.items().forEach(each -> validation(each, language));
-        if (annotations.value().size() > MAX_ANNOTATIONS) {
-            annotations
-                    .errors()
-                    .invalid(
-                            annotations.path(),
-                            shown(annotations),
-                            "must not have more than " + MAX_ANNOTATIONS + " auditAnnotations");
+        if (annotations.size() > MAX_ANNOTATIONS) {
+            annotations.invalid(
+                    shown(annotations),
+                    "must not have more than " + MAX_ANNOTATIONS + " auditAnnotations");
         }
         Set<String> keys = new HashSet<>();
         for (Field annotation : annotations.items()) {
@@ -126,7 +118,7 @@ public final class ValidatingAdmissionPolicies implements Strategy {
             key.invalid("requires metadata.name be non-empty");
         } else {
             String name = policy + "/" + key.text();
-            key.errors().invalid(key.path(), name, NameRules.qualifiedName(name));
+            key.invalid(name, NameRules.qualifiedName(name));
         }
         Field value = annotation.at("valueExpression");
         String text = value.text().strip();
@@ -164,5 +156,10 @@ public final class ValidatingAdmissionPolicies implements Strategy {
         } catch (JsonPathException e) {
             path.invalid("invalid JSONPath: " + e.getMessage());
         }
+    }
+
+    @Override
+    public List<String> warnings(ObjectNode object, @Nullable ObjectNode old) {
+        return WebhookRules.nameWarnings(object);
     }
 }

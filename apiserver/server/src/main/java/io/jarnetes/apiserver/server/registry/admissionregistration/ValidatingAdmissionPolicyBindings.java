@@ -24,11 +24,6 @@ public final class ValidatingAdmissionPolicyBindings implements Strategy {
     private ValidatingAdmissionPolicyBindings() {}
 
     @Override
-    public List<String> warnings(ObjectNode object, @Nullable ObjectNode old) {
-        return WebhookRules.nameWarnings(object);
-    }
-
-    @Override
     public void validate(Field binding) {
         Field spec = binding.at("spec");
         PolicyRules.binding(spec);
@@ -48,5 +43,10 @@ public final class ValidatingAdmissionPolicyBindings implements Strategy {
         if (seen.isEmpty()) {
             actions.required("at least one validation action is required");
         }
+    }
+
+    @Override
+    public List<String> warnings(ObjectNode object, @Nullable ObjectNode old) {
+        return WebhookRules.nameWarnings(object);
     }
 }

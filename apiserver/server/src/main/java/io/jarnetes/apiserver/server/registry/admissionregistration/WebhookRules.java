@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.registry.admissionregistration;
 
+import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
 import io.jarnetes.kubemodel.Trees;
@@ -11,10 +12,12 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Admission webhooks: for which requests they are called, where and how. */
-public final class WebhookRules {
+public final class WebhookRules implements Strategy {
 
     private static final String ANY = "*";
     private static final String FORM = "; desired format: https://host[/path]";
@@ -25,15 +28,16 @@ public final class WebhookRules {
     private static final List<String> REVIEWS = List.of("v1", "v1beta1");
     private static final int MAX_SECONDS = 30;
 
-    private WebhookRules() {}
+    WebhookRules() {}
 
-    /** Checks a new configuration of either kind. */
-    static void create(Field configuration) {
+    @Override
+    public void validate(Field configuration) {
         hooks(configuration, true);
     }
 
     /** Checks a changed configuration; unchanged conditions aren't compiled again. */
-    static void update(Field configuration, JsonNode old) {
+    @Override
+    public void validateUpdate(Field configuration, ObjectNode old) {
         hooks(configuration, !conditions(configuration.value()).equals(conditions(old)));
     }
 
@@ -75,10 +79,7 @@ public final class WebhookRules {
             timeout.invalid("the timeout value must be between 1 and " + MAX_SECONDS + " seconds");
         }
         for (String selector : List.of("namespaceSelector", "objectSelector")) {
-            if (hook.at(selector).set()) {
-                SelectorRules.validate(
-                        hook.at(selector).value(), hook.at(selector).path(), hook.errors());
-            }
+            hook.at(selector).whenSet(SelectorRules::validate);
         }
         hook.at("reinvocationPolicy").supported(List.of("IfNeeded", "Never"));
         client(hook.at("clientConfig"));
@@ -114,7 +115,7 @@ public final class WebhookRules {
 
     /** A star includes everything, so it must be the only value. */
     private static void alone(Field list, String what) {
-        if (list.value().size() > 1 && texts(list).contains(ANY)) {
+        if (list.size() > 1 && texts(list).contains(ANY)) {
             list.invalid("if '*' is present, must not specify other " + what);
         }
     }
@@ -183,24 +184,20 @@ public final class WebhookRules {
         }
         String scheme = uri.getScheme() == null ? "" : uri.getScheme();
         if (!scheme.equals("https")) {
-            part(url, scheme, "'https' is the only allowed URL scheme" + FORM);
+            url.invalid(scheme, "'https' is the only allowed URL scheme" + FORM);
         }
         if (uri.getRawAuthority() == null || uri.getRawAuthority().isEmpty()) {
-            part(url, "", "host must be specified" + FORM);
+            url.invalid("", "host must be specified" + FORM);
         }
         if (uri.getRawUserInfo() != null) {
-            part(url, uri.getRawUserInfo(), "user information is not permitted in the URL");
+            url.invalid(uri.getRawUserInfo(), "user information is not permitted in the URL");
         }
         if (uri.getRawFragment() != null) {
-            part(url, uri.getRawFragment(), "fragments are not permitted in the URL");
+            url.invalid(uri.getRawFragment(), "fragments are not permitted in the URL");
         }
         if (uri.getRawQuery() != null) {
-            part(url, uri.getRawQuery(), "query parameters are not permitted in the URL");
+            url.invalid(uri.getRawQuery(), "query parameters are not permitted in the URL");
         }
-    }
-
-    private static void part(Field url, String part, String detail) {
-        url.errors().invalid(url.path(), part, detail);
     }
 
     private static void service(Field service) {
@@ -214,11 +211,7 @@ public final class WebhookRules {
         Field port = service.at("port");
         List<String> complaints = NameRules.portNumber(port.number());
         if (!complaints.isEmpty()) {
-            port.errors()
-                    .invalid(
-                            port.path(),
-                            port.number(),
-                            "port is not valid: " + String.join(", ", complaints));
+            port.invalidNumber("port is not valid: " + String.join(", ", complaints));
         }
         path(service.at("path"));
     }
@@ -266,6 +259,11 @@ public final class WebhookRules {
         if (seen.stream().noneMatch(REVIEWS::contains)) {
             versions.invalid("must include at least one of " + String.join(", ", REVIEWS));
         }
+    }
+
+    @Override
+    public List<String> warnings(ObjectNode configuration, @Nullable ObjectNode old) {
+        return nameWarnings(configuration);
     }
 
     /** For webhook configurations, admission policies and their bindings. */

@@ -4,7 +4,7 @@ import io.jarnetes.apiserver.server.registry.validation.Field;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Flow schemas and priority levels. */
+/** The rules that FlowSchemas and priority levels share. */
 final class FlowRules {
 
     private FlowRules() {}

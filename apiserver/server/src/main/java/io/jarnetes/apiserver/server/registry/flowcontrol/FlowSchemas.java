@@ -46,34 +46,24 @@ public final class FlowSchemas implements Strategy {
     }
 
     @Override
-    public void validateStatusUpdate(Field object, ObjectNode old) {
-        FlowRules.conditions(object);
-    }
-
-    @Override
     public void validate(Field schema) {
         Field spec = schema.at("spec");
         Field precedence = spec.at("matchingPrecedence");
         long number = precedence.number();
         if (number <= 0) {
-            invalid(precedence, number, "must be a positive value");
+            precedence.invalid(number, "must be a positive value");
         }
         if (number > MAX_PRECEDENCE) {
-            invalid(precedence, number, "must not be greater than " + MAX_PRECEDENCE);
+            precedence.invalid(number, "must not be greater than " + MAX_PRECEDENCE);
         }
         if (number == 1 && !FlowRules.name(schema).equals("exempt")) {
-            invalid(
-                    precedence,
-                    number,
-                    "only the schema named 'exempt' may have matchingPrecedence 1");
+            precedence.invalid(
+                    number, "only the schema named 'exempt' may have matchingPrecedence 1");
         }
         Field method = spec.at("distinguisherMethod");
         if (method.set() && !METHODS.contains(method.at("type").text())) {
-            method.errors()
-                    .notSupported(
-                            method.path() + ".type",
-                            Trees.object().put("Type", method.at("type").text()),
-                            METHODS);
+            method.at("type")
+                    .notSupported(Trees.object().put("Type", method.at("type").text()), METHODS);
         }
         Field level = spec.at("priorityLevelConfiguration").at("name");
         if (level.empty()) {
@@ -84,10 +74,6 @@ public final class FlowSchemas implements Strategy {
         spec.at("rules").items().forEach(FlowSchemas::rule);
         FlowDefaults.validate("flowschemas", "FlowSchemaSpec", schema);
         FlowRules.conditions(schema);
-    }
-
-    private static void invalid(Field field, long number, String detail) {
-        field.errors().invalid(field.path(), number, detail);
     }
 
     private static void rule(Field rule) {
@@ -106,7 +92,7 @@ public final class FlowSchemas implements Strategy {
     private static void subject(Field subject) {
         String kind = subject.at("kind").text();
         if (!SUBJECTS.contains(kind)) {
-            subject.errors().notSupported(subject.path() + ".kind", kind, SUBJECTS);
+            subject.at("kind").notSupported(kind, SUBJECTS);
             return;
         }
         Field own = subject.at(field(kind));
@@ -147,18 +133,18 @@ public final class FlowSchemas implements Strategy {
     }
 
     private static void verbs(Field verbs) {
-        List<String> all = Trees.texts(verbs.value());
+        List<String> all = verbs.texts();
         if (all.isEmpty()) {
             verbs.required("verbs must contain at least one value");
         } else if (all.contains(ANY)) {
             alone(verbs, "verbs");
         } else if (!VERBS.containsAll(all)) {
-            verbs.errors().notSupported(verbs.path(), verbs.value(), VERBS);
+            verbs.notSupported(verbs.value(), VERBS);
         }
     }
 
     private static void alone(Field list, String called) {
-        if (list.value().size() > 1 && Trees.texts(list.value()).contains(ANY)) {
+        if (list.size() > 1 && list.texts().contains(ANY)) {
             list.invalid("if '*' is present, must not specify other " + called);
         }
     }
@@ -178,7 +164,7 @@ public final class FlowSchemas implements Strategy {
             namespaces.required(
                     "resource rules that are not cluster scoped must supply at least one"
                             + " namespace");
-        } else if (Trees.texts(namespaces.value()).contains(ANY)) {
+        } else if (namespaces.texts().contains(ANY)) {
             alone(namespaces, "namespaces");
         } else {
             for (Field namespace : namespaces.items()) {
@@ -195,7 +181,7 @@ public final class FlowSchemas implements Strategy {
         Field urls = rule.at("nonResourceURLs");
         if (urls.empty()) {
             urls.required("nonResourceURLs must contain at least one value");
-        } else if (Trees.texts(urls.value()).contains(ANY)) {
+        } else if (urls.texts().contains(ANY)) {
             alone(urls, "non-resource URLs");
         } else {
             for (Field url : urls.items()) {
@@ -223,5 +209,10 @@ public final class FlowSchemas implements Strategy {
         int star = path.indexOf(ANY);
         boolean last = star == path.length() - 1 && path.endsWith("/*");
         return star < 0 || last ? "" : "wildcard can only do suffix matching";
+    }
+
+    @Override
+    public void validateStatusUpdate(Field object, ObjectNode old) {
+        FlowRules.conditions(object);
     }
 }

@@ -32,20 +32,11 @@ public final class PriorityLevelConfigurations implements Strategy {
     }
 
     @Override
-    public void validateStatusUpdate(Field object, ObjectNode old) {
-        FlowRules.conditions(object);
-    }
-
-    @Override
     public void validate(Field level) {
         Field spec = level.at("spec");
         Field type = spec.at("type");
         if (FlowRules.name(level).equals("exempt") != type.text().equals("Exempt")) {
-            type.errors()
-                    .invalid(
-                            type.path(),
-                            type.text(),
-                            "must be 'Exempt' if and only if `name` is 'exempt'");
+            type.invalidText("must be 'Exempt' if and only if `name` is 'exempt'");
         }
         Field limited = spec.at("limited");
         Field exempt = spec.at("exempt");
@@ -68,9 +59,7 @@ public final class PriorityLevelConfigurations implements Strategy {
                     limited.required("must not be empty when type is Limited");
                 }
             }
-            default ->
-                    type.errors()
-                            .notSupported(type.path(), type.text(), List.of("Exempt", "Limited"));
+            default -> type.notSupported(type.text(), List.of("Exempt", "Limited"));
         }
         FlowDefaults.validate(
                 "prioritylevelconfigurations", "PriorityLevelConfigurationSpec", level);
@@ -113,11 +102,8 @@ public final class PriorityLevelConfigurations implements Strategy {
                 }
             }
             default ->
-                    response.errors()
-                            .notSupported(
-                                    response.path() + ".type",
-                                    response.at("type").text(),
-                                    List.of("Queue", "Reject"));
+                    response.at("type")
+                            .notSupported(response.at("type").text(), List.of("Queue", "Reject"));
         }
         lendable(limited);
         notNegative(
@@ -151,9 +137,14 @@ public final class PriorityLevelConfigurations implements Strategy {
 
     private static boolean positive(Field field) {
         if (field.number() <= 0) {
-            field.errors().invalid(field.path(), field.number(), "must be positive");
+            field.invalidNumber("must be positive");
             return false;
         }
         return true;
+    }
+
+    @Override
+    public void validateStatusUpdate(Field object, ObjectNode old) {
+        FlowRules.conditions(object);
     }
 }

@@ -173,8 +173,9 @@ public final class ScaleStore implements Store {
             return;
         }
         FieldErrors errors = new FieldErrors();
-        MetaValidation.validateAgain(scale, errors);
-        Field.of(scale, errors).at("spec").at("replicas").nonNegative();
+        Field whole = Field.of(scale, errors);
+        MetaValidation.validateAgain(whole);
+        whole.at("spec").at("replicas").nonNegative();
         if (!errors.isEmpty()) {
             throw ApiException.invalid("autoscaling", "Scale", Meta.name(parent), errors.all());
         }

@@ -38,15 +38,12 @@ public final class RuntimeClasses implements Strategy {
         if (overhead.set()) {
             ObjectNode resources = Trees.object();
             resources.set("limits", overhead.at("podFixed").value());
-            PodParts.resources(resources, overhead.path(), object.errors());
+            PodParts.resources(overhead.holding(resources));
         }
         Field scheduling = object.at("scheduling");
-        MetaValidation.labels(
-                Trees.map(scheduling.at("nodeSelector").value()),
-                scheduling.path() + ".nodeSelector",
-                object.errors());
+        MetaValidation.labels(scheduling.at("nodeSelector"));
         Field tolerations = scheduling.at("tolerations");
-        PodParts.tolerations(tolerations.value(), tolerations.path(), object.errors());
+        PodParts.tolerations(tolerations);
         Set<List<String>> seen = new HashSet<>();
         for (Field each : tolerations.items()) {
             List<String> key =
@@ -56,7 +53,7 @@ public final class RuntimeClasses implements Strategy {
                             each.at("value").text(),
                             each.at("effect").text());
             if (!seen.add(key)) {
-                each.errors().duplicate(each.path(), InternalForm.of("Toleration", each.value()));
+                each.duplicate(InternalForm.of("Toleration", each.value()));
             }
         }
     }

@@ -19,13 +19,13 @@ public final class ClusterRoleBindings implements Strategy {
     private ClusterRoleBindings() {}
 
     @Override
-    public void validateUpdate(Field binding, ObjectNode old) {
-        validate(binding);
-        RbacRules.sameRole(binding, old);
+    public void validate(Field binding) {
+        RbacRules.roleAndSubjects(binding, List.of("ClusterRole"), false);
     }
 
     @Override
-    public void validate(Field binding) {
-        RbacRules.roleAndSubjects(binding, List.of("ClusterRole"), false);
+    public void validateUpdate(Field binding, ObjectNode old) {
+        validate(binding);
+        RbacRules.sameRole(binding, old);
     }
 }

@@ -31,9 +31,9 @@ public final class ClusterRoles implements Strategy {
         }
         for (Field selector : selectors.items()) {
             int before = selector.errors().all().size();
-            SelectorRules.validate(selector.value(), selector.path(), selector.errors());
+            SelectorRules.validate(selector);
             if (selector.errors().all().size() > before) {
-                selector.errors().invalid(selector.path(), null, "invalid label selector.");
+                selector.invalid(null, "invalid label selector.");
             }
         }
     }

@@ -74,7 +74,7 @@ final class RbacRules {
             shown.put("APIGroup", role.path("apiGroup").asString(""));
             shown.put("Kind", role.path("kind").asString(""));
             shown.put("Name", role.path("name").asString(""));
-            binding.errors().invalid("roleRef", shown, "cannot change roleRef");
+            binding.at("roleRef").invalid(shown, "cannot change roleRef");
         }
     }
 }

@@ -19,13 +19,13 @@ public final class RoleBindings implements Strategy {
     private RoleBindings() {}
 
     @Override
-    public void validateUpdate(Field binding, ObjectNode old) {
-        validate(binding);
-        RbacRules.sameRole(binding, old);
+    public void validate(Field binding) {
+        RbacRules.roleAndSubjects(binding, List.of("Role", "ClusterRole"), true);
     }
 
     @Override
-    public void validate(Field binding) {
-        RbacRules.roleAndSubjects(binding, List.of("Role", "ClusterRole"), true);
+    public void validateUpdate(Field binding, ObjectNode old) {
+        validate(binding);
+        RbacRules.sameRole(binding, old);
     }
 }

@@ -49,8 +49,7 @@ public final class ClaimRules {
         Field exactly = request.at("exactly");
         Field alternatives = request.at("firstAvailable");
         if (exactly.set() && !alternatives.empty()) {
-            request.errors()
-                    .invalid(request.path(), null, ONE_KIND + ", but multiple fields are set");
+            request.invalid(null, ONE_KIND + ", but multiple fields are set");
         } else if (exactly.set()) {
             devices(exactly);
         } else if (alternatives.empty()) {

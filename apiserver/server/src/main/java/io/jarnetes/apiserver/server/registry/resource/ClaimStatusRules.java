@@ -102,9 +102,7 @@ public final class ClaimStatusRules {
                     ClaimRules.config(config, requests);
                 });
         Field nodes = allocation.at("nodeSelector");
-        if (nodes.set()) {
-            NodeSelectorRules.validate(nodes.value(), nodes.path(), nodes.errors());
-        }
+        nodes.whenSet(NodeSelectorRules::validate);
     }
 
     private static void device(Field device) {
@@ -135,8 +133,7 @@ public final class ClaimStatusRules {
             device(report);
             JsonNode id = id(report.value());
             if (!allocated.contains(id)) {
-                report.errors()
-                        .invalid(report.path(), id, "must be an allocated device in the claim");
+                report.invalid(id, "must be an allocated device in the claim");
             }
             report.at("conditions").maxItems(MAX_CONDITIONS);
             ConditionRules.validate(report.at("conditions"));
@@ -152,7 +149,7 @@ public final class ClaimStatusRules {
                     "",
                     ip -> ip.follows(AddressRules::interfaceAddress));
             if (!seen.add(id)) {
-                report.errors().duplicate(report.path(), id);
+                report.duplicate(id);
             }
         }
     }

@@ -2,7 +2,6 @@ package io.jarnetes.apiserver.server.registry.resource;
 
 import io.jarnetes.apiserver.server.registry.core.volumes.VolumeDrivers;
 import io.jarnetes.apiserver.server.registry.validation.Field;
-import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.HashSet;
 import java.util.List;
@@ -50,7 +49,7 @@ final class DeviceParts {
 
     /** A part of a text, or the key of a map, whose errors name the path of the whole. */
     static Field part(Field whole, String text) {
-        return new Field(JsonNodeFactory.instance.stringNode(text), whole.path(), whole.errors());
+        return whole.holding(JsonNodeFactory.instance.stringNode(text));
     }
 
     static void pool(Field name) {
@@ -120,7 +119,7 @@ final class DeviceParts {
 
     static void positive(Field number) {
         if (number.number() <= 0) {
-            number.errors().invalid(number.path(), number.number(), "must be greater than zero");
+            number.invalidNumber("must be greater than zero");
         }
     }
 
@@ -131,7 +130,7 @@ final class DeviceParts {
         for (Field list : List.of(ready, failed)) {
             set(list, MAX_BINDING_CONDITIONS, "", each -> each.follows(NameRules::qualifiedName));
         }
-        Set<String> awaited = new HashSet<>(Trees.texts(ready.value()));
+        Set<String> awaited = new HashSet<>(ready.texts());
         for (Field each : failed.items()) {
             if (awaited.contains(each.text())) {
                 each.invalid("bindingFailureConditions must not overlap with bindingConditions");

@@ -32,14 +32,11 @@ final class DeviceValues {
     static void validate(Field device) {
         Field attributes = device.at("attributes");
         Field capacities = device.at("capacity");
-        int count = attributes.value().size() + capacities.value().size();
+        int count = attributes.size() + capacities.size();
         if (count > MAX_ITEMS) {
-            device.errors()
-                    .invalid(
-                            device.path(),
-                            count,
-                            "the total number of attributes and capacities must not exceed "
-                                    + MAX_ITEMS);
+            device.invalid(
+                    count,
+                    "the total number of attributes and capacities must not exceed " + MAX_ITEMS);
         }
         attributes
                 .entries()
@@ -70,7 +67,7 @@ final class DeviceValues {
         String one = "exactly one value must be specified";
         if (attribute.empty()) {
             part(attribute, "").invalid(one);
-        } else if (attribute.value().size() > 1) {
+        } else if (attribute.size() > 1) {
             attribute.invalidAs("DeviceAttribute", one);
         }
     }

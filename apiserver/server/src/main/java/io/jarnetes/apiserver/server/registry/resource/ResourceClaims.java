@@ -25,11 +25,6 @@ public final class ResourceClaims implements Strategy {
     }
 
     @Override
-    public void validateStatusUpdate(Field claim, ObjectNode old) {
-        ClaimStatusRules.validate(claim, old);
-    }
-
-    @Override
     public void validate(Field object) {
         ClaimRules.claim(object);
     }
@@ -37,5 +32,10 @@ public final class ResourceClaims implements Strategy {
     @Override
     public void validateUpdate(Field claim, ObjectNode old) {
         claim.at("spec").unchanged(old.path("spec"), "resource.v1.ResourceClaimSpec");
+    }
+
+    @Override
+    public void validateStatusUpdate(Field claim, ObjectNode old) {
+        ClaimStatusRules.validate(claim, old);
     }
 }

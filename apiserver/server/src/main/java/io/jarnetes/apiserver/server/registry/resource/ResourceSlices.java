@@ -87,7 +87,7 @@ public final class ResourceSlices implements Strategy {
     private static void sliceNodes(Field spec) {
         List<String> ways = ways(spec, "must be either unset or set to a non-empty string");
         Field terms = spec.at("nodeSelector").at("nodeSelectorTerms");
-        if (spec.at("nodeSelector").set() && terms.value().size() != 1) {
+        if (spec.at("nodeSelector").set() && terms.size() != 1) {
             terms.invalidAs("NodeSelectorTerm", "must have exactly one node selector term");
         }
         String one =
@@ -107,7 +107,7 @@ public final class ResourceSlices implements Strategy {
         Field selector = owner.at("nodeSelector");
         if (selector.set()) {
             ways.add("nodeSelector");
-            NodeSelectorRules.validate(selector.value(), selector.path(), selector.errors());
+            NodeSelectorRules.validate(selector);
         }
         for (String flag : List.of("allNodes", "perDeviceNodeSelection")) {
             if (owner.at(flag).flag()) {
@@ -140,12 +140,9 @@ public final class ResourceSlices implements Strategy {
                             + PER_DEVICE);
         } else if (Stream.of("nodeName", "nodeSelector", "allNodes")
                 .anyMatch(device.value()::hasNonNull)) {
-            device.errors()
-                    .invalid(
-                            device.path(),
-                            null,
-                            "`nodeName`, `nodeSelector` and `allNodes` can only be set if "
-                                    + PER_DEVICE);
+            device.invalid(
+                    null,
+                    "`nodeName`, `nodeSelector` and `allNodes` can only be set if " + PER_DEVICE);
         }
         DeviceParts.bindingConditions(device);
     }

@@ -27,11 +27,6 @@ public final class PriorityClasses implements Strategy {
 
     private PriorityClasses() {}
 
-    @Override
-    public @Nullable String deleteRefusal(String name) {
-        return systemPriorityClass(name);
-    }
-
     /** Why the class with this name can't be deleted; null if it can. */
     private static @Nullable String systemPriorityClass(String name) {
         return SYSTEM_PRIORITIES.containsKey(name)
@@ -80,5 +75,10 @@ public final class PriorityClasses implements Strategy {
             object.at("value").forbidden("may not be changed in an update.");
         }
         object.at("preemptionPolicy").unchanged(old.path("preemptionPolicy"));
+    }
+
+    @Override
+    public @Nullable String deleteRefusal(String name) {
+        return systemPriorityClass(name);
     }
 }

@@ -53,8 +53,7 @@ public final class CsiDrivers implements Strategy {
         Set<String> audiences = new HashSet<>();
         for (Field request : requests.items()) {
             if (!audiences.add(request.at("audience").text())) {
-                request.errors()
-                        .duplicate(request.path() + ".audience", request.at("audience").text());
+                request.at("audience").duplicate(request.at("audience").text());
                 continue;
             }
             Field seconds = request.at("expirationSeconds");

@@ -56,7 +56,8 @@ public final class CsiNodes implements Strategy {
         for (JsonNode before : old.path("spec").path("drivers")) {
             for (Field driver : object.at("spec").at("drivers").items()) {
                 if (driver.at("name").text().equals(before.path("name").asString(""))) {
-                    new Field(unallocated(driver.value()), "spec.drivers", object.errors())
+                    driver.holding(unallocated(driver.value()))
+                            .called("spec.drivers")
                             .unchanged(unallocated(before), "storage.v1.CSINodeDriver");
                 }
             }

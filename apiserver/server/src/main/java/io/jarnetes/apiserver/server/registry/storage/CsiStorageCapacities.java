@@ -28,10 +28,7 @@ public final class CsiStorageCapacities implements Strategy {
 
     @Override
     public void validate(Field object) {
-        if (object.at("nodeTopology").set()) {
-            SelectorRules.validate(
-                    object.at("nodeTopology").value(), "nodeTopology", object.errors());
-        }
+        object.at("nodeTopology").whenSet(SelectorRules::validate);
         object.at("storageClassName").follows(NameRules::dns1123Subdomain);
         Quantity amount = object.at("capacity").quantity();
         if (amount != null && amount.compareTo(Quantity.ZERO) < 0) {

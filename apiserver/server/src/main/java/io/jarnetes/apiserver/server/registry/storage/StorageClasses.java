@@ -47,10 +47,10 @@ public final class StorageClasses implements Strategy {
             }
             // Upstream's list of earlier terms begins with as many empty ones as were given, so an
             // empty term counts as a duplicate of each.
-            int same = values.isEmpty() ? object.at("allowedTopologies").value().size() : 0;
+            int same = values.isEmpty() ? object.at("allowedTopologies").size() : 0;
             same += terms.add(values) ? 0 : 1;
             for (int i = 0; i < same; i++) {
-                term.errors().duplicate(term.path() + ".matchLabelExpressions", "");
+                term.at("matchLabelExpressions").duplicate("");
             }
         }
     }

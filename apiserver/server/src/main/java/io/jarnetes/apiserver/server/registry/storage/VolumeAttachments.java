@@ -1,6 +1,5 @@
 package io.jarnetes.apiserver.server.registry.storage;
 
-import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.core.volumes.PersistentVolumes;
 import io.jarnetes.apiserver.server.registry.core.volumes.VolumeDrivers;
@@ -59,7 +58,7 @@ public final class VolumeAttachments implements Strategy {
 
     @Override
     public void validateStatusUpdate(Field object, ObjectNode old) {
-        MetaValidation.prefix((ObjectNode) object.value(), NameRule.SUBDOMAIN, object.errors());
+        MetaValidation.prefix(object, NameRule.SUBDOMAIN);
         Field status = object.at("status");
         Field metadata = status.at("attachmentMetadata");
         long bytes =
@@ -67,13 +66,12 @@ public final class VolumeAttachments implements Strategy {
                         .mapToLong(each -> each.getKey().length() + each.getValue().bytes())
                         .sum();
         if (bytes > MAX_METADATA_BYTES) {
-            object.errors().add(FieldError.tooLong(metadata.path(), MAX_METADATA_BYTES));
+            metadata.tooLong(MAX_METADATA_BYTES);
         }
         for (Field error : List.of(status.at("attachError"), status.at("detachError"))) {
             if (error.at("message").bytes() > MAX_ERROR_BYTES) {
                 // Upstream's error names the other limit.
-                object.errors()
-                        .add(FieldError.tooLong(error.at("message").path(), MAX_METADATA_BYTES));
+                error.at("message").tooLong(MAX_METADATA_BYTES);
             }
             error.at("errorCode").between(0, Integer.MAX_VALUE);
         }
