@@ -1,12 +1,12 @@
 package io.jarnetes.controllermanager.daemonset;
 
+import io.jarnetes.controllermanager.framework.Adoption;
 import io.jarnetes.controllermanager.framework.Attempts;
-import io.jarnetes.controllermanager.framework.Claims;
 import io.jarnetes.controllermanager.framework.Controller;
 import io.jarnetes.controllermanager.framework.ControllerContext;
 import io.jarnetes.controllermanager.framework.Keyed;
 import io.jarnetes.controllermanager.framework.OwnWrites;
-import io.jarnetes.controllermanager.framework.OwnedPods;
+import io.jarnetes.controllermanager.framework.OwnedObjects;
 import io.jarnetes.controllermanager.framework.PodControl;
 import io.jarnetes.controllermanager.framework.Pods;
 import io.jarnetes.controllermanager.framework.Revisions;
@@ -45,12 +45,12 @@ public final class DaemonSetController {
     private final Informer pods;
     private final Informer nodes;
 
-    private final OwnedPods owned;
+    private final OwnedObjects owned;
     private final OwnWrites writes;
     private final EventRecorder events;
     private final FailedBackoff backoffs;
     private final PodControl control;
-    private final Claims claims;
+    private final Adoption adoption;
     private final Revisions revisions;
     private final Keyed keyed;
 
@@ -64,14 +64,14 @@ public final class DaemonSetController {
         this.events = context.events(COMPONENT, ACCOUNT);
         this.backoffs = new FailedBackoff(context.monotonic());
         this.control = new PodControl(client, events, writes);
-        this.claims = new Claims(client, Resource.DAEMON_SETS, Resource.PODS);
+        this.adoption = new Adoption(client, Resource.DAEMON_SETS, Resource.PODS);
         this.keyed =
                 new Keyed(context, "daemonset", Tunable.DAEMON_SET_SYNCS, this::reconcile)
                         .watch(sets);
         this.revisions =
                 new Revisions(
                         client, context.informer(Resource.CONTROLLER_REVISIONS), sets, keyed::add);
-        this.owned = OwnedPods.follow(sets, pods, keyed::addPaced);
+        this.owned = OwnedObjects.follow(sets, pods, keyed::addPaced);
         nodes.handle(new NodeHandler());
     }
 
@@ -91,7 +91,7 @@ public final class DaemonSetController {
         if (set.deleting() || !settled) {
             return;
         }
-        List<Pod> mine = claims.claim(set, set.selector(), Pod.all(owned.candidates(set)));
+        List<Pod> mine = adoption.claim(set, set.selector(), Pod.all(owned.candidates(set)));
         List<ControllerRevision> history = revisions.of(set);
         Revisions.Current found = revisions.current(set, history);
         String hash = revisions.label(found.revision());

@@ -1,11 +1,11 @@
 package io.jarnetes.controllermanager.deployment;
 
-import io.jarnetes.controllermanager.framework.Claims;
+import io.jarnetes.controllermanager.framework.Adoption;
 import io.jarnetes.controllermanager.framework.Controller;
 import io.jarnetes.controllermanager.framework.ControllerContext;
 import io.jarnetes.controllermanager.framework.Keyed;
 import io.jarnetes.controllermanager.framework.LastWrite;
-import io.jarnetes.controllermanager.framework.OwnedPods;
+import io.jarnetes.controllermanager.framework.OwnedObjects;
 import io.jarnetes.controllermanager.framework.Tunable;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
@@ -38,8 +38,8 @@ public final class DeploymentController {
     private final Informer sets;
     private final Informer pods;
     private final LastWrite written;
-    private final OwnedPods ownedSets;
-    private final Claims claims;
+    private final OwnedObjects ownedSets;
+    private final Adoption adoption;
     private final Keyed keyed;
 
     private DeploymentController(ControllerContext context) {
@@ -50,11 +50,11 @@ public final class DeploymentController {
         this.sets = context.informer(Resource.REPLICA_SETS);
         this.pods = context.informer(Resource.PODS);
         this.written = new LastWrite(sets);
-        this.claims = new Claims(client, Resource.DEPLOYMENTS, Resource.REPLICA_SETS);
+        this.adoption = new Adoption(client, Resource.DEPLOYMENTS, Resource.REPLICA_SETS);
         this.keyed =
                 new Keyed(context, "deployment", Tunable.DEPLOYMENT_SYNCS, this::reconcile)
                         .watch(deployments);
-        this.ownedSets = OwnedPods.follow(deployments, sets, keyed::add);
+        this.ownedSets = OwnedObjects.follow(deployments, sets, keyed::add);
         pods.handle(new PodDeletions());
     }
 
@@ -82,7 +82,7 @@ public final class DeploymentController {
             return;
         }
         List<ReplicaSet> owned =
-                claims.claim(
+                adoption.claim(
                         deployment, selector, ReplicaSet.all(ownedSets.candidates(deployment)));
         if (Rollback.requested(deployment)) {
             rollBack(deployment, owned);

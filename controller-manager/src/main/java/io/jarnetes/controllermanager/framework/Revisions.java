@@ -40,10 +40,10 @@ public final class Revisions {
     public record Current(ControllerRevision revision, int collisions) {}
 
     private final ApiClient client;
-    private final OwnedPods owned;
+    private final OwnedObjects owned;
     private final Resource ownerResource;
     private final boolean stateful;
-    private final Claims claims;
+    private final Adoption adoption;
 
     /**
      * @param enqueue takes the keys of owners whose revisions have changed
@@ -51,17 +51,17 @@ public final class Revisions {
     public Revisions(
             ApiClient client, Informer revisions, Informer owners, Consumer<String> enqueue) {
         this.client = client;
-        this.owned = OwnedPods.follow(owners, revisions, enqueue);
+        this.owned = OwnedObjects.follow(owners, revisions, enqueue);
         this.ownerResource = owners.resource();
         this.stateful = ownerResource.equals(Resource.STATEFUL_SETS);
-        this.claims = new Claims(client, ownerResource, Resource.CONTROLLER_REVISIONS);
+        this.adoption = new Adoption(client, ownerResource, Resource.CONTROLLER_REVISIONS);
     }
 
     /** The revisions of an owner, oldest first; adopts matching ones without an owner. */
     public List<ControllerRevision> of(RevisionedWorkload owner) {
         List<ControllerRevision> all =
                 owned.candidates(owner).stream().map(ControllerRevision::new).toList();
-        return claims.claim(owner, owner.selector(), all).stream()
+        return adoption.claim(owner, owner.selector(), all).stream()
                 .sorted(
                         Comparator.comparingLong(ControllerRevision::revision)
                                 .thenComparing(KubeObject::creationTimestamp)

@@ -1,13 +1,13 @@
 package io.jarnetes.controllermanager.job;
 
+import io.jarnetes.controllermanager.framework.Adoption;
 import io.jarnetes.controllermanager.framework.Attempts;
-import io.jarnetes.controllermanager.framework.Claims;
 import io.jarnetes.controllermanager.framework.Controller;
 import io.jarnetes.controllermanager.framework.ControllerContext;
 import io.jarnetes.controllermanager.framework.Keyed;
 import io.jarnetes.controllermanager.framework.LastWrite;
 import io.jarnetes.controllermanager.framework.OwnWrites;
-import io.jarnetes.controllermanager.framework.OwnedPods;
+import io.jarnetes.controllermanager.framework.OwnedObjects;
 import io.jarnetes.controllermanager.framework.PodControl;
 import io.jarnetes.controllermanager.framework.SlowStart;
 import io.jarnetes.controllermanager.framework.Tunable;
@@ -50,10 +50,10 @@ public final class JobController implements Controller {
     private final EventRecorder events;
     private final Informer jobs;
     private final Informer pods;
-    private final OwnedPods owned;
+    private final OwnedObjects owned;
     private final OwnWrites writes;
     private final PodControl control;
-    private final Claims claims;
+    private final Adoption adoption;
     private final Keyed keyed;
     private final Keyed orphans;
 
@@ -71,10 +71,11 @@ public final class JobController implements Controller {
         this.written = new LastWrite(jobs);
         this.writes = new OwnWrites(pods, context.monotonic());
         this.control = new PodControl(client, events, writes);
-        this.claims = new Claims(client, Resource.JOBS, Resource.PODS, List.of(JobPods.FINALIZER));
+        this.adoption =
+                new Adoption(client, Resource.JOBS, Resource.PODS, List.of(JobPods.FINALIZER));
         this.keyed = new Keyed(context, "job", Tunable.JOB_SYNCS, this::reconcile).watch(jobs);
         this.orphans = new Keyed(context, "job_orphan_pod", Tunable.JOB_SYNCS, this::orphan);
-        this.owned = OwnedPods.follow(jobs, pods, keyed::addPaced);
+        this.owned = OwnedObjects.follow(jobs, pods, keyed::addPaced);
         jobs.handle(new JobHandler());
         pods.handle(
                 Informer.Handler.of(pod -> {
@@ -113,7 +114,7 @@ public final class JobController implements Controller {
         }
         List<Pod> candidates = Pod.all(owned.candidates(job));
         keyed.read(key, candidates.size());
-        List<Pod> mine = claims.claim(job, job.selector(), candidates);
+        List<Pod> mine = adoption.claim(job, job.selector(), candidates);
         if (!mine.stream().allMatch(pod -> pod.controlledBy(job.uid()))) {
             // A pod that was just adopted counts once the informer shows its new finalizer.
             return;

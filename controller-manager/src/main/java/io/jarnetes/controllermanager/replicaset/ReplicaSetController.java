@@ -1,12 +1,12 @@
 package io.jarnetes.controllermanager.replicaset;
 
-import io.jarnetes.controllermanager.framework.Claims;
+import io.jarnetes.controllermanager.framework.Adoption;
 import io.jarnetes.controllermanager.framework.Controller;
 import io.jarnetes.controllermanager.framework.ControllerContext;
 import io.jarnetes.controllermanager.framework.DeletionOrder;
 import io.jarnetes.controllermanager.framework.Keyed;
 import io.jarnetes.controllermanager.framework.OwnWrites;
-import io.jarnetes.controllermanager.framework.OwnedPods;
+import io.jarnetes.controllermanager.framework.OwnedObjects;
 import io.jarnetes.controllermanager.framework.PodControl;
 import io.jarnetes.controllermanager.framework.Pods;
 import io.jarnetes.controllermanager.framework.SlowStart;
@@ -39,10 +39,10 @@ public final class ReplicaSetController {
     private final ApiClient client;
     private final Informer sets;
     private final Informer pods;
-    private final OwnedPods owned;
+    private final OwnedObjects owned;
     private final OwnWrites writes;
     private final PodControl control;
-    private final Claims claims;
+    private final Adoption adoption;
     private final Keyed keyed;
 
     private ReplicaSetController(
@@ -57,10 +57,10 @@ public final class ReplicaSetController {
         this.pods = context.informer(Resource.PODS);
         this.writes = new OwnWrites(pods, context.monotonic());
         this.control = new PodControl(client, context.events(account, account), writes);
-        this.claims = new Claims(client, resource, Resource.PODS);
+        this.adoption = new Adoption(client, resource, Resource.PODS);
         String queue = resource.equals(Resource.REPLICA_SETS) ? "replicaset" : "replicationmanager";
         this.keyed = new Keyed(context, queue, workers, this::reconcile).watch(sets);
-        this.owned = OwnedPods.follow(sets, pods, keyed::addPaced);
+        this.owned = OwnedObjects.follow(sets, pods, keyed::addPaced);
     }
 
     public static Controller replicaSets(ControllerContext context) {
@@ -96,7 +96,7 @@ public final class ReplicaSetController {
         List<Pod> candidates = Pod.all(owned.candidates(set));
         keyed.read(key, candidates.size());
         List<Pod> active =
-                claims.claim(set, selector, candidates.stream().filter(Pod::active).toList());
+                adoption.claim(set, selector, candidates.stream().filter(Pod::active).toList());
         ApiException failure = null;
         if (!set.deleting()) {
             try {

@@ -1,12 +1,12 @@
 package io.jarnetes.controllermanager.statefulset;
 
+import io.jarnetes.controllermanager.framework.Adoption;
 import io.jarnetes.controllermanager.framework.Attempts;
-import io.jarnetes.controllermanager.framework.Claims;
 import io.jarnetes.controllermanager.framework.Controller;
 import io.jarnetes.controllermanager.framework.ControllerContext;
 import io.jarnetes.controllermanager.framework.Keyed;
 import io.jarnetes.controllermanager.framework.OwnWrites;
-import io.jarnetes.controllermanager.framework.OwnedPods;
+import io.jarnetes.controllermanager.framework.OwnedObjects;
 import io.jarnetes.controllermanager.framework.Pods;
 import io.jarnetes.controllermanager.framework.Revisions;
 import io.jarnetes.controllermanager.framework.Tunable;
@@ -37,9 +37,9 @@ public final class StatefulSetController {
     private final Informer pods;
     private final Informer volumeClaims;
 
-    private final OwnedPods owned;
+    private final OwnedObjects owned;
     private final OwnWrites writes;
-    private final Claims claims;
+    private final Adoption adoption;
     private final Revisions revisions;
     private final Keyed keyed;
 
@@ -51,7 +51,7 @@ public final class StatefulSetController {
         this.pods = context.informer(Resource.PODS);
         this.volumeClaims = context.informer(Resource.PERSISTENT_VOLUME_CLAIMS);
         this.writes = new OwnWrites(pods, context.monotonic());
-        this.claims = new Claims(client, Resource.STATEFUL_SETS, Resource.PODS);
+        this.adoption = new Adoption(client, Resource.STATEFUL_SETS, Resource.PODS);
         this.keyed =
                 new Keyed(context, "statefulset", Tunable.STATEFUL_SET_SYNCS, this::reconcile)
                         .watch(sets)
@@ -59,7 +59,7 @@ public final class StatefulSetController {
         this.revisions =
                 new Revisions(
                         client, context.informer(Resource.CONTROLLER_REVISIONS), sets, keyed::add);
-        this.owned = OwnedPods.follow(sets, pods, keyed::addPaced);
+        this.owned = OwnedObjects.follow(sets, pods, keyed::addPaced);
     }
 
     public static Controller start(ControllerContext context) {
@@ -89,7 +89,7 @@ public final class StatefulSetController {
         keyed.read(key, candidates.size());
         LabelSelector selector = set.selector();
         List<Pod> mine =
-                claims.claim(
+                adoption.claim(
                         set,
                         candidates,
                         pod -> selector.matches(pod) && StatefulPlan.ordinal(set, pod.name()) >= 0);

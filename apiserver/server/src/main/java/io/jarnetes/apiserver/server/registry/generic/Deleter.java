@@ -74,7 +74,7 @@ final class Deleter {
                             }
                             progress.marked = false;
                             ObjectNode object = stored.tree();
-                            Conditions.checkDelete(
+                            Preconditions.checkDelete(
                                     info, object, options, strategy.deletesInTwoSteps());
                             admission.validate(null, object);
                             UpdateStep.Decision decision = decide(object, options, progress);

@@ -144,7 +144,7 @@ public final class GenericStore implements Store {
                         }
                         return updater.asRead(object);
                     }
-                    Conditions.checkCreate(object);
+                    Preconditions.checkCreate(object);
                     try {
                         return storage.create(key, object, ttlSeconds);
                     } catch (StorageException e) {
@@ -254,8 +254,8 @@ public final class GenericStore implements Store {
     public void checkPreconditions(ObjectNode request, ObjectNode stored) {
         String name = Meta.name(stored);
         String key = storage.key(Meta.namespace(stored), name);
-        Conditions.checkStored(info, name, key, "UID", Meta.uid(request), Meta.uid(stored));
-        Conditions.checkStored(
+        Preconditions.checkStored(info, name, key, "UID", Meta.uid(request), Meta.uid(stored));
+        Preconditions.checkStored(
                 info,
                 name,
                 key,

@@ -141,9 +141,9 @@ final class Updater {
         ObjectNode object = change.apply(null);
         environment.defaulting().apply(object);
         preparation.matchNamespace(context, object);
-        Conditions.checkUid(info, name, object, null, key);
+        Preconditions.checkUid(info, name, object, null, key);
         // There is no object to conflict with, so the resourceVersion only has to be well-formed.
-        Conditions.checkReadable(Meta.resourceVersion(object));
+        Preconditions.checkReadable(Meta.resourceVersion(object));
         Meta.of(object).remove("resourceVersion");
         preparation.checkOpen(object);
         SentMetadata.wipeSystemFields(object);
@@ -173,9 +173,9 @@ final class Updater {
         preparation.matchNamespace(context, object);
         if (change.replaces()) {
             String key = storage.key(Meta.namespace(old), Meta.name(old));
-            Conditions.checkUid(info, name, object, old, key);
+            Preconditions.checkUid(info, name, object, old, key);
         }
-        Conditions.checkUpdate(info, object, old);
+        Preconditions.checkUpdate(info, object, old);
         preparation.noteWriter(context, object, old, subresource);
         admission.mutate(object, old);
         ManagedTimes.keepIfUnchanged(object, old);

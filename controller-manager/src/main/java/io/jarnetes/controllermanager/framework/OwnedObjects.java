@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  * controller, and for an orphan every owner whose selector matches it. Also finds an owner's
  * objects by index.
  */
-public final class OwnedPods implements Informer.Handler {
+public final class OwnedObjects implements Informer.Handler {
 
     private static final String INDEX = "controller";
 
@@ -24,7 +24,7 @@ public final class OwnedPods implements Informer.Handler {
     private final Informer objects;
     private final Consumer<String> enqueue;
 
-    private OwnedPods(
+    private OwnedObjects(
             Resource ownerResource, Informer owners, Informer objects, Consumer<String> enqueue) {
         this.ownerResource = ownerResource;
         this.owners = owners;
@@ -38,9 +38,9 @@ public final class OwnedPods implements Informer.Handler {
      * @param objects the informer of the owned resource, such as pods or ReplicaSets
      * @param enqueue takes keys of owners
      */
-    public static OwnedPods follow(Informer owners, Informer objects, Consumer<String> enqueue) {
-        objects.index(INDEX, OwnedPods::indexed);
-        OwnedPods owned = new OwnedPods(owners.resource(), owners, objects, enqueue);
+    public static OwnedObjects follow(Informer owners, Informer objects, Consumer<String> enqueue) {
+        objects.index(INDEX, OwnedObjects::indexed);
+        OwnedObjects owned = new OwnedObjects(owners.resource(), owners, objects, enqueue);
         objects.handle(owned);
         return owned;
     }

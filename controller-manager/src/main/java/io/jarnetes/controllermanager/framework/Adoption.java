@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
  * upstream's controller reference managers. Patches carry the UID, so that they can't change a new
  * object with the same name.
  */
-public final class Claims {
+public final class Adoption {
 
     private final ApiClient client;
     private final Resource ownerResource;
@@ -28,14 +28,14 @@ public final class Claims {
      * @param ownerResource the resource of the owners
      * @param resource the resource of the owned objects
      */
-    public Claims(ApiClient client, Resource ownerResource, Resource resource) {
+    public Adoption(ApiClient client, Resource ownerResource, Resource resource) {
         this(client, ownerResource, resource, List.of());
     }
 
     /**
      * @param finalizers that adopted objects get
      */
-    public Claims(
+    public Adoption(
             ApiClient client, Resource ownerResource, Resource resource, List<String> finalizers) {
         this.client = client;
         this.finalizers = List.copyOf(finalizers);

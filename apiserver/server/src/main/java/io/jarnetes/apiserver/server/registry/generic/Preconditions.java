@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Checks the preconditions of a write on the stored object: its uid and resourceVersion. */
-final class Conditions {
+final class Preconditions {
 
-    private Conditions() {}
+    private Preconditions() {}
 
     /**
      * Checks the UID in the new state of a PUT, which may say which object it means.
