@@ -1,6 +1,6 @@
 /**
- * The strategy of pods, and the rules of pod specs, both in pods and in the templates of workloads
- * ({@code pkg/apis/core/validation}). {@link
+ * Pods with their subresources, and the rules of pod specs, both in pods and in the templates of
+ * workloads ({@code pkg/apis/core/validation}). {@link
  * io.jarnetes.apiserver.server.registry.core.pods.PodRules} is the surface of the rules.
  *
  * <p>Invariants: errors come in upstream's order and words; the rules change nothing.
