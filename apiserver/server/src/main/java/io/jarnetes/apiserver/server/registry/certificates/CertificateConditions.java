@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.registry.certificates;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.generic.StatusStore;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.GoQuote;
@@ -27,7 +28,6 @@ final class CertificateConditions {
     private static final List<String> DECISIONS = List.of("Approved", "Denied");
     private static final List<String> FINAL = List.of("Approved", "Denied", "Failed");
     private static final List<String> STATUSES = List.of("False", "True", "Unknown");
-    private static final String PATH = "status.conditions";
 
     private CertificateConditions() {}
 
@@ -102,26 +102,25 @@ final class CertificateConditions {
 
     private static void check(ObjectNode request, ObjectNode old, boolean approves) {
         FieldErrors errors = new FieldErrors();
-        conditions(request.path("status").path("conditions"), errors);
-        String certificate = request.path("status").path("certificate").asString("");
+        Field conditions = Field.of(request, errors).at("status").at("conditions");
+        conditions(conditions);
+        Field certificate = Field.of(request, errors).at("status").at("certificate");
         String before = old.path("status").path("certificate").asString("");
-        if (!certificate.equals(before)) {
-            certificate(certificate, errors);
+        if (!certificate.text().equals(before)) {
+            certificate(certificate);
         }
         for (String type : FINAL) {
             if (of(request, type).size() < of(old, type).size()) {
-                errors.forbidden(
-                        PATH, "updates may not remove a condition of type \"" + type + "\"");
+                conditions.forbidden("updates may not remove a condition of type \"" + type + "\"");
             }
         }
         for (String type : DECISIONS) {
             if (!approves && of(request, type).size() > of(old, type).size()) {
-                errors.forbidden(PATH, "updates may not add a condition of type \"" + type + "\"");
+                conditions.forbidden("updates may not add a condition of type \"" + type + "\"");
             }
         }
-        if (!certificate.equals(before) && !before.isEmpty()) {
-            errors.forbidden(
-                    "status.certificate", "updates may not modify existing certificate content");
+        if (!certificate.text().equals(before) && !before.isEmpty()) {
+            certificate.forbidden("updates may not modify existing certificate content");
         }
         if (!errors.isEmpty()) {
             throw ApiException.invalid(
@@ -132,37 +131,26 @@ final class CertificateConditions {
         }
     }
 
-    private static void conditions(JsonNode conditions, FieldErrors errors) {
+    private static void conditions(Field conditions) {
         Set<String> seen = new HashSet<>();
-        for (int i = 0; i < conditions.size(); i++) {
-            String type = type(conditions.path(i));
-            String at = PATH + "[" + i + "]";
-            if (type.isEmpty()) {
-                errors.required(at + ".type", "");
-            }
-            String status = conditions.path(i).path("status").asString("");
-            List<String> allowed = FINAL.contains(type) ? List.of("True") : STATUSES;
-            if (status.isEmpty()) {
-                errors.required(at + ".status", "");
-            } else if (!allowed.contains(status)) {
-                errors.notSupported(at + ".status", status, allowed);
-            }
+        for (Field condition : conditions.items()) {
+            String type = condition.at("type").text();
+            condition.at("type").needed();
+            condition.at("status").oneOf(FINAL.contains(type) ? List.of("True") : STATUSES);
             boolean decided =
                     DECISIONS.stream().anyMatch(each -> !each.equals(type) && seen.contains(each));
             if (DECISIONS.contains(type) && decided) {
-                errors.invalid(PATH, type, "Approved and Denied conditions are mutually exclusive");
+                conditions.invalid(type, "Approved and Denied conditions are mutually exclusive");
             }
-            if (!seen.add(type)) {
-                errors.duplicate(at + ".type", type);
-            }
+            condition.at("type").unique(seen);
         }
     }
 
-    private static void certificate(String base64, FieldErrors errors) {
-        String pem = new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
+    private static void certificate(Field base64) {
+        String pem = new String(Base64.getDecoder().decode(base64.text()), StandardCharsets.UTF_8);
         String complaint = complaint(Pem.blocks(pem));
         if (!pem.isEmpty() && !complaint.isEmpty()) {
-            errors.invalid("status.certificate", "<certificate data>", complaint);
+            base64.invalid("<certificate data>", complaint);
         }
     }
 

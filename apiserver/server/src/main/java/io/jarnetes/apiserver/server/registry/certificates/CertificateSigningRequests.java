@@ -1,6 +1,5 @@
 package io.jarnetes.apiserver.server.registry.certificates;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.declaration.Declaration;
@@ -10,16 +9,12 @@ import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.NameRule;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
-import io.jarnetes.kubemodel.syntax.NameRules;
 import io.jarnetes.pki.SigningRequests;
-import io.jarnetes.text.GoQuote;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -44,8 +39,6 @@ public final class CertificateSigningRequests implements Strategy {
                                                     with.environment()::now)))
                     .strategy(with -> new CertificateSigningRequests(with.environment()::now));
 
-    private static final int MAX_DOMAIN_BYTES = 253;
-    private static final int MAX_SIGNER_BYTES = 571;
     private static final List<String> USAGES =
             List.of(
                     "any",
@@ -79,11 +72,6 @@ public final class CertificateSigningRequests implements Strategy {
     }
 
     @Override
-    public void prepareForStatusUpdate(RequestContext context, ObjectNode request, ObjectNode old) {
-        CertificateConditions.restrictStatus(request, old, now.get());
-    }
-
-    @Override
     public void prepareForCreate(RequestContext context, ObjectNode request) {
         ObjectNode spec = Trees.child(request, "spec");
         spec.remove(List.of("username", "uid", "groups", "extra"));
@@ -96,95 +84,33 @@ public final class CertificateSigningRequests implements Strategy {
     }
 
     @Override
-    public void validate(Field whole) {
-        ObjectNode request = (ObjectNode) whole.value();
-        FieldErrors errors = whole.errors();
-        JsonNode spec = request.path("spec");
+    public void prepareForStatusUpdate(RequestContext context, ObjectNode request, ObjectNode old) {
+        CertificateConditions.restrictStatus(request, old, now.get());
+    }
+
+    @Override
+    public void validate(Field request) {
+        Field spec = request.at("spec");
         try {
-            SigningRequests.read(spec.path("request").asString(""));
+            SigningRequests.read(spec.at("request").text());
         } catch (IOException e) {
-            errors.invalid(
-                    "spec.request",
-                    spec.hasNonNull("request") ? spec.path("request") : null,
-                    String.valueOf(e.getMessage()));
+            spec.at("request").invalid(String.valueOf(e.getMessage()));
         }
-        usages(spec.path("usages"), errors);
-        String signer = spec.path("signerName").asString("");
-        if (signer.isEmpty()) {
-            errors.required("spec.signerName", "");
-        } else if (signer.equals("kubernetes.io/legacy-unknown")) {
-            errors.invalid(
-                    "spec.signerName",
-                    signer,
-                    "the legacy signerName is not allowed via this API version");
-        } else {
-            signer(Field.of(request, errors).at("spec").at("signerName"));
-        }
-        JsonNode seconds = spec.path("expirationSeconds");
-        if (seconds.isNumber() && seconds.asLong() < 600) {
-            errors.invalid(
-                    "spec.expirationSeconds",
-                    seconds,
-                    "may not specify a duration less than 600 seconds (10 minutes)");
-        }
-    }
-
-    private static void usages(JsonNode usages, FieldErrors errors) {
-        if (usages.isEmpty()) {
-            errors.required("spec.usages", "");
-        }
-        for (int i = 0; i < usages.size(); i++) {
-            String usage = usages.path(i).asString("");
-            if (!USAGES.contains(usage)) {
-                errors.notSupported("spec.usages[" + i + "]", usage, USAGES);
-            }
-        }
+        Field usages = spec.at("usages");
+        usages.needed();
+        usages.items().forEach(usage -> usage.is(USAGES));
         Set<String> seen = new HashSet<>();
-        for (int i = 0; i < usages.size(); i++) {
-            if (!seen.add(usages.path(i).asString(""))) {
-                errors.duplicate("spec.usages[" + i + "]", usages.path(i));
-            }
+        usages.items().forEach(usage -> usage.unique(seen));
+        Field signer = spec.at("signerName");
+        if (signer.text().equals("kubernetes.io/legacy-unknown")) {
+            signer.invalid("the legacy signerName is not allowed via this API version");
+        } else {
+            SignerNames.validate(signer);
         }
-    }
-
-    /** Rights to approve and sign are given by these names, or by their domain and a star. */
-    private static void signer(Field name) {
-        String[] parts = name.text().split("/", -1);
-        if (parts.length != 2) {
-            name.invalid(
-                    "must be a fully qualified domain and path of the form 'example.com/signer-name'");
-            return;
+        Field seconds = spec.at("expirationSeconds");
+        if (seconds.set() && seconds.number() < 600) {
+            seconds.invalid("may not specify a duration less than 600 seconds (10 minutes)");
         }
-        if (parts[0].length() > MAX_DOMAIN_BYTES) {
-            name.maxBytes(MAX_DOMAIN_BYTES);
-        }
-        name.errors()
-                .invalid(name.path(), parts[0], firstBadLabel(parts[0], NameRules::dns1123Label));
-        if (!parts[0].contains(".")) {
-            name.errors()
-                    .invalid(
-                            name.path(),
-                            parts[0],
-                            "should be a domain with at least two segments separated by dots");
-        }
-        name.errors()
-                .invalid(
-                        name.path(),
-                        parts[1],
-                        firstBadLabel(parts[1], NameRules::dns1123Subdomain));
-        name.maxBytes(MAX_SIGNER_BYTES);
-    }
-
-    private static List<String> firstBadLabel(String text, Function<String, List<String>> rule) {
-        for (String label : text.split("\\.", -1)) {
-            List<String> complaints = rule.apply(label);
-            if (!complaints.isEmpty()) {
-                return complaints.stream()
-                        .map(each -> "validating label " + GoQuote.of(label) + ": " + each)
-                        .toList();
-            }
-        }
-        return List.of();
     }
 
     /** An update changes only the metadata. */
