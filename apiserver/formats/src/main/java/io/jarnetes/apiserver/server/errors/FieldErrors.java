@@ -23,17 +23,14 @@ public final class FieldErrors {
 
     public void add(FieldError error) {
         if (hasRoom()) {
-            errors.add(error);
             characters += error.toString().length();
+            errors.add(errors.isEmpty() || characters <= MAX_CHARACTERS ? error : TOO_MANY);
         }
     }
 
-    /** Whether another error fits; if not, the list gets its end. */
+    /** Whether the list hasn't got its end yet. */
     private boolean hasRoom() {
-        if (characters > MAX_CHARACTERS && !errors.getLast().equals(TOO_MANY)) {
-            errors.add(TOO_MANY);
-        }
-        return characters <= MAX_CHARACTERS;
+        return errors.isEmpty() || !errors.getLast().equals(TOO_MANY);
     }
 
     public void required(String field, String detail) {
