@@ -1,5 +1,7 @@
 package io.jarnetes.apiserver.server.cel;
 
+import io.jarnetes.apiserver.server.errors.FieldError;
+
 /** Says why an expression can't be compiled or evaluated. */
 public final class ExpressionException extends Exception {
     private static final long serialVersionUID = 1;
@@ -8,6 +10,8 @@ public final class ExpressionException extends Exception {
     public enum Kind {
         /** The expression itself has errors. */
         COMPILATION,
+        /** A constant part of it can only fail. */
+        INSTANTIATION,
         /** Evaluation failed with these values, as for a missing field. */
         EVALUATION,
         /** Evaluation failed because of the types of these values. */
@@ -27,6 +31,13 @@ public final class ExpressionException extends Exception {
 
     public Kind kind() {
         return kind;
+    }
+
+    /** As the error of the field that has this expression. */
+    public FieldError at(String field, String expression) {
+        return kind == Kind.INSTANTIATION
+                ? new FieldError(FieldError.Type.INTERNAL, field, null, getMessage())
+                : FieldError.invalid(field, expression, getMessage());
     }
 
     @Override

@@ -1,21 +1,24 @@
 package io.jarnetes.apiserver.server.cel;
 
-import io.jarnetes.apiserver.server.cel.functions.Functions;
+import com.google.common.base.Suppliers;
+import java.util.HashSet;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Limits the libraries of the expressions that a write adds to an object. As in upstream, a new
- * expression must also compile in the oldest compatible release, so that a rollback is safe. An
- * expression that is stored already may use all libraries.
+ * Tells the expressions that a write adds to an object from those that are stored already. As in
+ * upstream, a new expression must also compile in the oldest compatible release, so that a rollback
+ * is safe. A stored one may use all libraries, and only has to be one that we can evaluate.
  */
 public final class NewExpressions {
 
     private static final Set<String> FIELDS =
             Set.of("rule", "expression", "messageExpression", "valueExpression");
 
-    private record Write(int minor, @Nullable JsonNode old) {}
+    private record Write(int minor, Supplier<Set<String>> stored) {}
 
     private static final ScopedValue<Write> CURRENT = ScopedValue.newInstance();
 
@@ -28,35 +31,31 @@ public final class NewExpressions {
      * @param old null for a new object
      */
     public static void limit(int minor, @Nullable JsonNode old, Runnable validation) {
-        if (minor >= Functions.ALL_SINCE) {
-            validation.run();
-        } else {
-            ScopedValue.where(CURRENT, new Write(minor, old)).run(validation);
-        }
+        Write write = new Write(minor, Suppliers.memoize(() -> expressionsOf(old)));
+        ScopedValue.where(CURRENT, write).run(validation);
     }
 
-    /** The minor version whose libraries an expression may use. */
-    static int minorFor(String text) {
-        if (!CURRENT.isBound()) {
-            return Functions.ALL_SINCE;
-        }
-        JsonNode old = CURRENT.get().old();
-        return old != null && contains(old, text.strip())
-                ? Functions.ALL_SINCE
-                : CURRENT.get().minor();
+    /** The minor version whose libraries a new expression may use; empty for a stored one. */
+    static OptionalInt minorFor(String text) {
+        return CURRENT.isBound() && !CURRENT.get().stored().get().contains(text.strip())
+                ? OptionalInt.of(CURRENT.get().minor())
+                : OptionalInt.empty();
     }
 
-    private static boolean contains(JsonNode tree, String text) {
+    private static Set<String> expressionsOf(@Nullable JsonNode object) {
+        Set<String> found = new HashSet<>();
+        if (object != null) {
+            collect(object, found);
+        }
+        return found;
+    }
+
+    private static void collect(JsonNode tree, Set<String> found) {
         for (String field : FIELDS) {
-            if (tree.path(field).isString() && tree.path(field).asString().strip().equals(text)) {
-                return true;
+            if (tree.path(field).isString()) {
+                found.add(tree.path(field).asString().strip());
             }
         }
-        for (JsonNode child : tree) {
-            if (contains(child, text)) {
-                return true;
-            }
-        }
-        return false;
+        tree.forEach(child -> collect(child, found));
     }
 }

@@ -47,7 +47,7 @@ class ErrorsTest {
 
     @Test
     void errorsAreUpstreams() throws IOException {
-        Expressions language = Expressions.over(Map.of("self", SELF, "oldSelf", SELF));
+        Expressions language = Expressions.over(Map.of("self", SELF, "oldSelf", SELF)).strict();
         List<String> expected = Files.readAllLines(ERRORS);
         List<String> actual = new ArrayList<>();
         for (String line : expected) {

@@ -30,7 +30,8 @@ class ExpressionsTest {
                 JsonValues.of(
                         JsonMapper.shared()
                                 .readTree(expected.getFirst().substring("self = ".length())));
-        Expressions language = Expressions.over(Map.of("self", DeclaredType.DYN));
+        Expressions language =
+                Expressions.over(Map.of("self", DeclaredType.DYN)).withPatches().strict();
         List<String> actual = new ArrayList<>();
         for (String line : expected) {
             int arrow = line.lastIndexOf(" => ");

@@ -172,7 +172,10 @@ record CallEstimate(
 
     private Estimate join() {
         Span list = of(target);
-        Span size = target == null ? Span.ZERO : list.times(elementSize(target));
+        Span size =
+                target == null || element(target) == null
+                        ? Span.ZERO
+                        : list.times(elementSize(target));
         if (!arguments.isEmpty()) {
             Span separators = new Span(Math.max(0, list.min() - 1), Math.max(0, list.max() - 1));
             size = size.plus(argument(0).times(separators));

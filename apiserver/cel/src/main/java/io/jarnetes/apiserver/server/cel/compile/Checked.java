@@ -2,14 +2,10 @@ package io.jarnetes.apiserver.server.cel.compile;
 
 import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.ast.CelReference;
-import dev.cel.common.types.CelTypes;
 import io.jarnetes.apiserver.server.cel.types.DeclaredType;
-import java.util.regex.Pattern;
 
 /** An expression that has no errors. */
 public final class Checked {
-
-    private static final Pattern NULL = Pattern.compile("\\bnull\\b");
 
     private final CelAbstractSyntaxTree tree;
 
@@ -23,8 +19,7 @@ public final class Checked {
 
     /** The type of its result, as messages name it: {@code bool}, {@code list(string)}. */
     public String typeName() {
-        return NULL.matcher(Issues.types(CelTypes.format(tree.getResultType())))
-                .replaceAll("null_type");
+        return TypeNames.full(tree.getResultType());
     }
 
     /** The type of its result, for a variable that holds it. */

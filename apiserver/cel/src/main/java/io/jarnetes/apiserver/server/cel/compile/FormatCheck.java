@@ -1,104 +1,86 @@
 package io.jarnetes.apiserver.server.cel.compile;
 
 import dev.cel.common.CelAbstractSyntaxTree;
-import dev.cel.common.ast.CelConstant;
 import dev.cel.common.ast.CelExpr;
 import dev.cel.common.ast.CelExpr.ExprKind.Kind;
 import dev.cel.common.types.CelKind;
 import dev.cel.common.types.CelType;
-import dev.cel.common.types.CelTypes;
-import dev.cel.common.types.SimpleType;
+import io.jarnetes.apiserver.server.cel.functions.Formatting;
+import io.jarnetes.apiserver.server.cel.values.EvaluationException;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Compares the verbs of a format string with the types of its arguments, if both are literals. */
 final class FormatCheck {
 
-    /**
-     * An error.
-     *
-     * @param argument null if the error concerns the whole call
-     */
-    record Found(@Nullable CelExpr argument, String message) {}
+    private static final Set<CelKind> INTEGERS = Set.of(CelKind.INT, CelKind.UINT);
 
-    private record Rule(Set<CelKind> types, String text) {}
+    private final CelAbstractSyntaxTree tree;
+    private final List<CelExpr> arguments;
+    private CelExpr blamed;
+    private int used;
 
-    private static final Pattern CLAUSE = Pattern.compile("%(?:%|(?:\\.[0-9]+)?([a-zA-Z]))");
-    private static final Set<CelKind> NUMBERS = Set.of(CelKind.INT, CelKind.UINT);
-    private static final Rule HEX =
-            new Rule(
-                    Set.of(CelKind.INT, CelKind.UINT, CelKind.STRING, CelKind.BYTES),
-                    "only integers, byte buffers, and strings can be formatted as hex");
-    private static final Map<String, Rule> RULES =
-            Map.of(
-                    "d",
-                    new Rule(NUMBERS, "decimal clause can only be used on integers"),
-                    "f",
-                    new Rule(
-                            Set.of(CelKind.DOUBLE, CelKind.STRING),
-                            "fixed-point clause can only be used on doubles"),
-                    "e",
-                    new Rule(
-                            Set.of(CelKind.DOUBLE, CelKind.STRING),
-                            "scientific clause can only be used on doubles"),
-                    "b",
-                    new Rule(
-                            Set.of(CelKind.INT, CelKind.UINT, CelKind.BOOL),
-                            "only integers and bools can be formatted as binary"),
-                    "o",
-                    new Rule(NUMBERS, "octal clause can only be used on integers"),
-                    "x",
-                    HEX,
-                    "X",
-                    HEX);
+    private FormatCheck(CelAbstractSyntaxTree tree, CelExpr call, List<CelExpr> arguments) {
+        this.tree = tree;
+        this.arguments = arguments;
+        this.blamed = call;
+    }
 
-    private FormatCheck() {}
-
-    static Optional<Found> check(CelAbstractSyntaxTree tree, CelExpr.CelCall call) {
-        CelExpr target = call.target().orElse(null);
-        boolean written =
-                target != null
-                        && target.exprKind().getKind() == Kind.CONSTANT
-                        && target.constant().getKind() == CelConstant.Kind.STRING_VALUE
-                        && call.args().getFirst().exprKind().getKind() == Kind.LIST;
-        if (target == null || !written) {
-            return Optional.empty();
+    static void check(CelAbstractSyntaxTree tree, CelExpr call, Issues issues) {
+        CelExpr target = call.call().target().orElseThrow();
+        CelExpr list = call.call().args().getFirst();
+        if (target.getKind() != Kind.CONSTANT || list.getKind() != Kind.LIST) {
+            return;
         }
-        List<CelExpr> arguments = call.args().getFirst().list().elements();
-        Matcher clauses = CLAUSE.matcher(target.constant().stringValue());
-        int next = 0;
-        while (clauses.find()) {
-            String verb = clauses.group(1);
-            if (verb == null) {
-                continue;
+        int count = list.list().elements().size();
+        FormatCheck check = new FormatCheck(tree, call, list.list().elements());
+        try {
+            Formatting.interpolate(target.constant().stringValue(), count, check::clause);
+        } catch (EvaluationException e) {
+            issues.add(check.blamed.id(), e::getMessage);
+            return;
+        }
+        if (check.used < count) {
+            issues.add(
+                    call.id(),
+                    () ->
+                            "too many arguments supplied to string.format (expected "
+                                    + (check.used + ", got " + count + ")"));
+        }
+    }
+
+    private String clause(char verb, long precision, int index) throws EvaluationException {
+        used++;
+        check(verb, arguments.get(index));
+        return "";
+    }
+
+    private void check(char verb, CelExpr argument) throws EvaluationException {
+        CelType type = tree.getTypeOrThrow(argument.id());
+        if (type.kind() != CelKind.DYN && !takes(verb, type.kind())) {
+            blamed = argument;
+            throw Formatting.unfit(verb, type.name());
+        }
+        if (argument.getKind() == Kind.LIST) {
+            for (CelExpr element : argument.list().elements()) {
+                check(verb, element);
             }
-            if (next >= arguments.size()) {
-                return Optional.of(new Found(null, "index " + next + " out of range"));
-            }
-            CelExpr argument = arguments.get(next++);
-            CelType type = tree.getType(argument.id()).orElse(SimpleType.DYN);
-            Rule rule = RULES.get(verb);
-            if (rule != null && type.kind() != CelKind.DYN && !rule.types().contains(type.kind())) {
-                return Optional.of(
-                        new Found(
-                                argument,
-                                "error during formatting: "
-                                        + rule.text()
-                                        + ", was given "
-                                        + Issues.types(CelTypes.format(type))));
+        } else if (argument.getKind() == Kind.MAP) {
+            for (CelExpr.CelMap.Entry entry : argument.map().entries()) {
+                check(verb, entry.key());
+                check(verb, entry.value());
             }
         }
-        return next < arguments.size()
-                ? Optional.of(
-                        new Found(
-                                null,
-                                "too many arguments supplied to string.format (expected %d, got %d)"
-                                        .formatted(next, arguments.size())))
-                : Optional.empty();
+    }
+
+    private static boolean takes(char verb, CelKind kind) {
+        return switch (verb) {
+            case 'd', 'o' -> INTEGERS.contains(kind);
+            case 'f', 'e' -> kind == CelKind.DOUBLE || kind == CelKind.STRING;
+            case 'b' -> INTEGERS.contains(kind) || kind == CelKind.BOOL;
+            case 'x', 'X' ->
+                    INTEGERS.contains(kind) || kind == CelKind.STRING || kind == CelKind.BYTES;
+            default -> kind != CelKind.OPAQUE && kind != CelKind.STRUCT;
+        };
     }
 }

@@ -1,61 +1,103 @@
 package io.jarnetes.apiserver.server.cel.compile;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.cel.common.CelIssue;
 import dev.cel.common.CelSource;
 import dev.cel.common.CelSourceLocation;
+import dev.cel.common.types.CelType;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.StringJoiner;
+import java.util.function.Supplier;
 
-/** Formats the compiler's errors as cel-go prints them. */
+/**
+ * Collects the errors of one expression, and prints them as cel-go does. Each error repeats its
+ * line, so without limits their text would grow with the square of the expression.
+ */
 final class Issues {
 
-    private static final String CANDIDATES = " (candidates: ";
-    private static final String HAS = "invalid argument to has() macro";
-    private static final Pattern SYNTAX =
-            Pattern.compile(
-                    "(no viable alternative|mismatched input|token recognition error|extraneous"
-                            + " input|missing ).*",
-                    Pattern.DOTALL);
+    /** Upstream's limits. */
+    static final int MAX_SHOWN = 100;
 
-    private Issues() {}
+    private static final int MAX_LINE_BYTES = 16_384;
 
-    static String text(Collection<CelIssue> issues, CelSource source) {
-        List<CelIssue> sorted = new ArrayList<>(issues);
-        sorted.sort(
-                Comparator.comparingInt((CelIssue each) -> each.getSourceLocation().getLine())
-                        .thenComparingInt(each -> each.getSourceLocation().getColumn()));
-        return sorted.stream()
-                .filter(each -> !each.getMessage().startsWith("Message type resolution failure"))
-                .map(each -> as(each).toDisplayString(source))
-                .collect(Collectors.joining("\n"));
+    /** Ours: within upstream's limits, the text can still have several megabytes. */
+    private static final int MAX_CHARACTERS = 1_000_000;
+
+    private final CelSource source;
+    private final List<CelIssue> kept = new ArrayList<>();
+    private int count;
+
+    Issues(CelSource source) {
+        this.source = source;
     }
 
-    private static CelIssue as(CelIssue issue) {
-        CelSourceLocation location = issue.getSourceLocation();
-        if (issue.getMessage().equals(HAS)) {
-            // Go reports the position of the argument in the parentheses.
-            location = CelSourceLocation.of(location.getLine(), location.getColumn() + 1);
+    /** Adds an error that has no position. */
+    void add(String message) {
+        add(CelSourceLocation.NONE, message);
+    }
+
+    void add(CelSourceLocation location, String message) {
+        if (count++ < MAX_SHOWN) {
+            kept.add(CelIssue.formatError(location, message));
         }
-        return CelIssue.formatError(issue.getExprId(), location, message(issue.getMessage()));
     }
 
-    private static String message(String given) {
-        // Go doesn't list the overloads that would have matched.
-        int candidates = given.indexOf(CANDIDATES);
-        String message =
-                types(candidates < 0 ? given : given.substring(0, candidates))
-                        .replace("The argument must be", "argument must be");
-        return SYNTAX.matcher(message).matches() ? "Syntax error: " + message : message;
+    /**
+     * Adds an error about a part of the expression.
+     *
+     * @param message called only if the error is kept
+     */
+    void add(long id, Supplier<String> message) {
+        if (count < MAX_SHOWN) {
+            int offset = source.getPositionsMap().getOrDefault(id, 0);
+            add(source.getOffsetLocation(offset).orElse(CelSourceLocation.NONE), message.get());
+        } else {
+            count++;
+        }
     }
 
-    /** Replaces the names of types by those that Go uses. */
-    static String types(String text) {
-        return text.replace("google.protobuf.Timestamp", "timestamp")
-                .replace("google.protobuf.Duration", "duration")
-                .replace("*error*", "!error!");
+    void mismatch(long id, CelType wanted, CelType found) {
+        add(
+                id,
+                () ->
+                        "expected type '%s' but found '%s'"
+                                .formatted(TypeNames.shown(wanted), TypeNames.shown(found)));
+    }
+
+    void throwIfAny() throws CompilationException {
+        if (count == 0) {
+            return;
+        }
+        kept.sort(Comparator.comparing(CelIssue::getSourceLocation));
+        StringJoiner text = new StringJoiner("\n", Checker.FAILED, "");
+        int shown = 0;
+        for (CelIssue issue : kept) {
+            String error = text(issue);
+            if (text.length() + error.length() > MAX_CHARACTERS) {
+                break;
+            }
+            text.add(error);
+            shown++;
+        }
+        if (shown < count) {
+            text.add((count - shown) + " more errors were truncated");
+        }
+        throw new CompilationException(text.toString());
+    }
+
+    private String text(CelIssue issue) {
+        int line = issue.getSourceLocation().getLine();
+        int column = issue.getSourceLocation().getColumn();
+        boolean quoted =
+                line > 0
+                        && source.getSnippet(line)
+                                .filter(text -> text.getBytes(UTF_8).length <= MAX_LINE_BYTES)
+                                .isPresent();
+        return quoted
+                ? issue.toDisplayString(source)
+                : "ERROR: <input>:" + line + ":" + (column + 1) + ": " + issue.getMessage();
     }
 }

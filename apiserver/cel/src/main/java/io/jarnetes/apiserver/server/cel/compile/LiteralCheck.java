@@ -1,20 +1,17 @@
 package io.jarnetes.apiserver.server.cel.compile;
 
 import dev.cel.common.CelAbstractSyntaxTree;
-import dev.cel.common.CelIssue;
-import dev.cel.common.CelSource;
-import dev.cel.common.CelSourceLocation;
-import dev.cel.common.ast.CelConstant;
 import dev.cel.common.ast.CelExpr;
+import dev.cel.common.ast.CelExpr.ExprKind.Kind;
 import dev.cel.common.types.CelType;
-import dev.cel.common.types.CelTypes;
+import dev.cel.common.types.OptionalType;
+import io.jarnetes.apiserver.server.cel.functions.Functions;
+import io.jarnetes.apiserver.server.cel.program.Planner;
+import io.jarnetes.apiserver.server.cel.values.EvaluationException;
 import io.jarnetes.apiserver.server.regexp.GoRegexp;
 import io.jarnetes.apiserver.server.regexp.RegexpException;
-import io.jarnetes.text.GoDuration;
-import io.jarnetes.text.GoTimestamp;
-import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 
 /**
  * Reports literals that would fail when they are used: invalid durations, times and regular
@@ -23,148 +20,94 @@ import org.jspecify.annotations.Nullable;
 final class LiteralCheck {
 
     private final CelAbstractSyntaxTree tree;
-    private final CelSource source;
-    private final List<CelIssue> issues = new ArrayList<>();
-    private String expression = "";
+    private final Functions functions;
+    private final Issues issues;
 
-    private LiteralCheck(CelAbstractSyntaxTree tree, CelSource source) {
+    LiteralCheck(CelAbstractSyntaxTree tree, Functions functions, Issues issues) {
         this.tree = tree;
-        this.source = source;
+        this.functions = functions;
+        this.issues = issues;
     }
 
-    /**
-     * Checks all literals.
-     *
-     * @throws CompilationException in upstream's words
-     */
-    static void check(CelAbstractSyntaxTree tree, CelSource source) throws CompilationException {
-        LiteralCheck check = new LiteralCheck(tree, source);
-        check.visit(tree.getExpr(), false);
-        if (!check.issues.isEmpty()) {
-            throw new CompilationException(Checker.FAILED + Issues.text(check.issues, source));
-        }
-        if (!check.expression.isEmpty()) {
-            // Upstream compiles regular expressions in a later step, so the message is another one.
-            throw new CompilationException("program instantiation failed: " + check.expression);
-        }
+    void check() throws CompilationException {
+        visit(tree.getExpr(), false);
+        issues.throwIfAny();
     }
 
     /**
      * @param formatted whether it is an argument of {@code format}, which accepts mixed types
      */
     private void visit(CelExpr expression, boolean formatted) {
-        switch (expression.exprKind().getKind()) {
-            case SELECT -> visit(expression.select().operand(), formatted);
-            case CALL -> {
-                CelExpr.CelCall call = expression.call();
-                boolean within = formatted || call.function().equals("format");
-                call.target().ifPresent(target -> visit(target, within));
-                call.args().forEach(argument -> visit(argument, within));
-                call(expression, call);
-            }
-            case LIST -> {
-                List<CelExpr> elements = expression.list().elements();
-                elements.forEach(element -> visit(element, formatted));
-                if (!formatted && expression.list().optionalIndices().isEmpty()) {
-                    sameTypes(elements, true);
-                }
-            }
-            case MAP -> {
-                List<CelExpr.CelMap.Entry> entries = expression.map().entries();
-                for (CelExpr.CelMap.Entry each : entries) {
-                    visit(each.key(), formatted);
-                    visit(each.value(), formatted);
-                }
-                if (!formatted && entries.stream().noneMatch(CelExpr.CelMap.Entry::optionalEntry)) {
-                    sameTypes(entries.stream().map(CelExpr.CelMap.Entry::key).toList(), false);
-                    sameTypes(entries.stream().map(CelExpr.CelMap.Entry::value).toList(), false);
-                }
-            }
-            case STRUCT ->
-                    expression.struct().entries().forEach(each -> visit(each.value(), formatted));
-            case COMPREHENSION -> {
-                CelExpr.CelComprehension loop = expression.comprehension();
-                for (CelExpr part :
-                        List.of(
-                                loop.iterRange(),
-                                loop.accuInit(),
-                                loop.loopCondition(),
-                                loop.loopStep(),
-                                loop.result())) {
-                    visit(part, formatted);
-                }
-            }
-            case CONSTANT, IDENT, NOT_SET -> {}
+        boolean format =
+                expression.getKind() == Kind.CALL && expression.call().function().equals("format");
+        for (CelExpr part : Syntax.parts(expression).toList()) {
+            visit(part, formatted || format);
+        }
+        if (format) {
+            FormatCheck.check(tree, expression, issues);
+        } else if (expression.getKind() == Kind.CALL) {
+            call(expression.call());
+        } else if (expression.getKind() == Kind.LIST && !formatted) {
+            sameElements(expression.list());
+        } else if (expression.getKind() == Kind.MAP && !formatted) {
+            sameEntries(expression.map().entries());
+        } else if (expression.getKind() == Kind.CONSTANT
+                && Planner.constant(expression.constant()) instanceof Double number
+                && number.isInfinite()) {
+            issues.add(expression.id(), () -> "invalid double literal");
         }
     }
 
-    private void sameTypes(List<CelExpr> values, boolean firstOnly) {
-        CelType wanted = null;
-        for (CelExpr value : values) {
-            CelType type = tree.getType(value.id()).orElse(null);
-            if (wanted == null || type == null) {
-                wanted = type;
-            } else if (!wanted.equals(type)) {
-                report(
-                        value,
-                        "expected type '"
-                                + Issues.types(CelTypes.format(wanted))
-                                + "' but found '"
-                                + Issues.types(CelTypes.format(type))
-                                + "'");
-                if (firstOnly) {
-                    return;
-                }
+    /** Reports only the first element that differs. */
+    private void sameElements(CelExpr.CelList list) {
+        Set<Integer> optional = Set.copyOf(list.optionalIndices());
+        List<CelExpr> elements = list.elements();
+        for (int i = 1; i < elements.size(); i++) {
+            CelType wanted = type(elements.getFirst(), optional.contains(0));
+            if (!has(elements.get(i), optional.contains(i), wanted)) {
+                return;
             }
         }
     }
 
-    private void call(CelExpr expression, CelExpr.CelCall call) {
-        if (call.function().equals("format")) {
-            FormatCheck.check(tree, call)
-                    .ifPresent(found ->
-                            report(
-                                    found.argument() == null ? expression : found.argument(),
-                                    found.message()));
+    private void sameEntries(List<CelExpr.CelMap.Entry> entries) {
+        for (CelExpr.CelMap.Entry each : entries) {
+            CelExpr.CelMap.Entry first = entries.getFirst();
+            has(each.key(), false, type(first.key(), false));
+            has(each.value(), each.optionalEntry(), type(first.value(), first.optionalEntry()));
         }
-        String text = text(call);
-        if (text == null) {
+    }
+
+    /** Reports a value that has another type. */
+    private boolean has(CelExpr value, boolean optional, CelType wanted) {
+        CelType type = type(value, optional);
+        boolean same = wanted.equals(type);
+        if (!same) {
+            issues.mismatch(value.id(), wanted, type);
+        }
+        return same;
+    }
+
+    private CelType type(CelExpr value, boolean optional) {
+        CelType type = tree.getTypeOrThrow(value.id());
+        return optional && type instanceof OptionalType ? type.parameters().getFirst() : type;
+    }
+
+    private void call(CelExpr.CelCall call) {
+        if (call.args().isEmpty() || call.args().getFirst().getKind() != Kind.CONSTANT) {
             return;
         }
+        CelExpr first = call.args().getFirst();
+        Object value = Planner.constant(first.constant());
         try {
             switch (call.function()) {
-                case "duration" -> GoDuration.parse(text);
-                case "timestamp" -> GoTimestamp.parse(text, GoTimestamp.Layout.RFC3339);
-                case "matches" -> GoRegexp.compile(text);
-                case "find", "findAll" -> {
-                    try {
-                        GoRegexp.compile(text);
-                    } catch (RegexpException e) {
-                        this.expression = String.valueOf(e.getMessage());
-                    }
-                }
+                case "duration", "timestamp" -> functions.find(call.function()).call(value);
+                // In matches(text, regexp), upstream takes the text for the regular expression.
+                case "matches" -> GoRegexp.compile((String) value);
                 default -> {}
             }
-        } catch (IllegalArgumentException e) {
-            report(call.args().getFirst(), "invalid " + call.function() + " argument");
+        } catch (EvaluationException | RegexpException e) {
+            issues.add(first.id(), () -> "invalid " + call.function() + " argument");
         }
-    }
-
-    private static @Nullable String text(CelExpr.CelCall call) {
-        if (call.args().isEmpty()) {
-            return null;
-        }
-        CelExpr first = call.args().getFirst();
-        boolean text =
-                first.exprKind().getKind() == CelExpr.ExprKind.Kind.CONSTANT
-                        && first.constant().getKind() == CelConstant.Kind.STRING_VALUE;
-        return text ? first.constant().stringValue() : null;
-    }
-
-    private void report(CelExpr expression, String message) {
-        int position = tree.getSource().getPositionsMap().getOrDefault(expression.id(), 0);
-        CelSourceLocation location =
-                source.getOffsetLocation(position).orElse(CelSourceLocation.NONE);
-        issues.add(CelIssue.formatError(expression.id(), location, message));
     }
 }

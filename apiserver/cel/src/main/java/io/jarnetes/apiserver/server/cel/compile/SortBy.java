@@ -1,46 +1,37 @@
 package io.jarnetes.apiserver.server.cel.compile;
 
 import com.google.common.collect.ImmutableList;
-import dev.cel.checker.CelCheckerBuilder;
-import dev.cel.common.CelIssue;
 import dev.cel.common.Operator;
 import dev.cel.common.ast.CelExpr;
 import dev.cel.common.ast.CelExpr.ExprKind.Kind;
-import dev.cel.compiler.CelCompilerLibrary;
 import dev.cel.parser.CelMacro;
 import dev.cel.parser.CelMacroExprFactory;
-import dev.cel.parser.CelParserBuilder;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * The macro {@code list.sortBy(item, key)}: it binds the list, collects the keys as {@code map}
  * does, and lets the function {@code @sortByAssociatedKeys} sort the list by them.
  */
-final class SortBy implements CelCompilerLibrary {
+final class SortBy {
 
-    static final String NAME = "sortBy";
     static final String FUNCTION = "@sortByAssociatedKeys";
+    static final CelMacro MACRO = CelMacro.newReceiverMacro("sortBy", 2, SortBy::expand);
 
     private static final String INPUT = "@__sortBy_input__";
 
-    @Override
-    public void setParserOptions(CelParserBuilder parser) {
-        parser.addMacros(CelMacro.newReceiverMacro(NAME, 2, SortBy::expand));
-    }
-
-    @Override
-    public void setCheckerOptions(CelCheckerBuilder checker) {}
+    private SortBy() {}
 
     private static Optional<CelExpr> expand(
             CelMacroExprFactory factory, CelExpr target, ImmutableList<CelExpr> arguments) {
-        CelExpr variable = arguments.get(0);
-        if (variable.exprKind().getKind() != Kind.IDENT) {
-            return Optional.of(
-                    factory.reportError(
-                            CelIssue.formatError(
-                                    factory.getSourceLocation(variable),
-                                    "argument is not an identifier")));
+        if (List.of(Kind.CONSTANT, Kind.MAP, Kind.STRUCT).contains(target.getKind())) {
+            return Macros.error(
+                    factory,
+                    target,
+                    "sortBy can only be applied to a list, identifier, comprehension, call or"
+                            + " select expression");
         }
+        CelExpr variable = arguments.get(0);
         String gathered = factory.getAccumulatorVarName();
         CelExpr keys =
                 factory.fold(

@@ -1,87 +1,129 @@
 package io.jarnetes.apiserver.server.cel.compile;
 
-import com.google.common.collect.ImmutableCollection;
-import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSet;
+import dev.cel.common.types.CelKind;
 import dev.cel.common.types.CelType;
-import dev.cel.common.types.CelTypeProvider;
 import dev.cel.common.types.ListType;
 import dev.cel.common.types.MapType;
 import dev.cel.common.types.OpaqueType;
+import dev.cel.common.types.OptionalType;
 import dev.cel.common.types.SimpleType;
-import dev.cel.common.types.StructType;
+import dev.cel.common.types.StructTypeReference;
+import dev.cel.common.types.TypeType;
 import io.jarnetes.apiserver.server.cel.types.DeclaredType;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the compiler about declared types. The compiler asks for an object type only when it meets
- * its name, so a large schema costs no more than the part that expressions use.
+ * The variables and types that one expression may name, and how messages name types. A declared
+ * type is converted only when it is used, so a large schema costs no more than that part.
  */
-@SuppressWarnings("Immutable") // Types are only added, never changed
-final class TypeNames implements CelTypeProvider {
+final class TypeNames {
 
     /** Types of objects that expressions in mutating policies can create without a schema. */
-    static final String OBJECT = "Object";
+    private static final String OBJECT = "Object";
 
-    static final String JSON_PATCH = "JSONPatch";
-
-    private static final Pattern IDENTIFIER = Pattern.compile("[a-zA-Z_][a-zA-Z0-9_]*");
-
-    private final Map<String, StructType> objects = new ConcurrentHashMap<>();
-    private final ImmutableSet<String> anyField;
+    private static final String JSON_PATCH = "JSONPatch";
 
     /**
-     * @param patches the expression, if it may create patches: each word in it is accepted as a
-     *     field of their objects. Otherwise empty.
+     * Types of objects in a schema are named by their path below this name. {@code self} and {@code
+     * oldSelf} share these types, so the name must not look like a path into either of them.
      */
-    TypeNames(String patches) {
-        this.anyField =
-                IDENTIFIER
-                        .matcher(patches)
-                        .results()
-                        .map(java.util.regex.MatchResult::group)
-                        .collect(ImmutableSet.toImmutableSet());
+    private static final String UNNAMED = "selfType";
+
+    /** A message shows no more of a type, or of a call's types. */
+    private static final int MAX_SHOWN_CHARACTERS = 4_096;
+
+    /** The other types of Kubernetes' libraries, such as that of quantities, have no such name. */
+    private static final Map<String, CelType> BUILT_IN =
+            Stream.<CelType>of(
+                            SimpleType.BOOL,
+                            SimpleType.BYTES,
+                            SimpleType.DOUBLE,
+                            SimpleType.DURATION,
+                            SimpleType.INT,
+                            SimpleType.NULL_TYPE,
+                            SimpleType.STRING,
+                            SimpleType.TIMESTAMP,
+                            SimpleType.UINT,
+                            ListType.create(SimpleType.DYN),
+                            MapType.create(SimpleType.DYN, SimpleType.DYN),
+                            OptionalType.create(SimpleType.DYN),
+                            OpaqueType.create("type"),
+                            OpaqueType.create("net.IP"),
+                            OpaqueType.create("net.CIDR"))
+                    .collect(Collectors.toUnmodifiableMap(CelType::name, TypeType::create));
+
+    private record Member(String owner, String field) {}
+
+    private final Map<String, DeclaredType> objects = new HashMap<>();
+    private final Map<String, CelType> variables = new HashMap<>();
+    private final Map<Member, CelType> members = new HashMap<>();
+    private final boolean patches;
+
+    /**
+     * @param optional names of variables that may be absent
+     * @param patches whether the expression may create patches
+     */
+    TypeNames(Map<String, DeclaredType> declared, List<String> optional, boolean patches) {
+        this.patches = patches;
+        declared.forEach((name, type) -> {
+            CelType known = of(type, UNNAMED);
+            variables.put(name, optional.contains(name) ? OptionalType.create(known) : known);
+        });
     }
 
-    @Override
-    public ImmutableCollection<CelType> types() {
-        return ImmutableList.copyOf(objects.values());
-    }
-
-    @Override
-    public Optional<CelType> findType(String name) {
-        if (!anyField.isEmpty()) {
-            if (name.equals(JSON_PATCH)) {
-                return Optional.of(
-                        StructType.create(
-                                name,
-                                ImmutableSet.of("op", "path", "from", "value"),
-                                field ->
-                                        Optional.of(
-                                                field.equals("value")
-                                                        ? SimpleType.DYN
-                                                        : SimpleType.STRING)));
-            }
-            if (name.equals(OBJECT) || name.startsWith(OBJECT + ".")) {
-                return Optional.of(
-                        StructType.create(name, anyField, field -> Optional.of(SimpleType.DYN)));
-            }
+    /** The type of a variable, or of a type's name as a value; null for an unknown name. */
+    @Nullable CelType find(String name) {
+        if (variables.containsKey(name)) {
+            return variables.get(name);
         }
-        return Optional.ofNullable(objects.get(name));
+        boolean patch = isPatchObject(name) || (patches && name.equals(JSON_PATCH));
+        return patch || (objects.containsKey(name) && !name.startsWith(UNNAMED))
+                ? TypeType.create(StructTypeReference.create(name))
+                : BUILT_IN.get(name);
+    }
+
+    private boolean isPatchObject(String name) {
+        return patches && (name.equals(OBJECT) || name.startsWith(OBJECT + "."));
+    }
+
+    /** Upstream declares most types of its libraries as objects, though they have no fields. */
+    static boolean isObject(CelType type) {
+        return type.kind() == CelKind.STRUCT
+                || (type.kind() == CelKind.OPAQUE && !BUILT_IN.containsKey(type.name()));
+    }
+
+    /** The type of an object's field; null if it has no such field. */
+    @Nullable CelType field(CelType owner, String name) {
+        if (isPatchObject(owner.name())) {
+            return SimpleType.DYN;
+        }
+        if (owner.name().equals(JSON_PATCH)) {
+            return switch (name) {
+                case "op", "path", "from" -> SimpleType.STRING;
+                case "value" -> SimpleType.DYN;
+                default -> null;
+            };
+        }
+        DeclaredType object = objects.get(owner.name());
+        DeclaredType.Field field = object == null ? null : object.field(name);
+        return field == null
+                ? null
+                : members.computeIfAbsent(
+                        new Member(owner.name(), name),
+                        _ -> of(field.type(), owner.name() + "." + name));
     }
 
     /**
-     * The compiler's name for a type.
-     *
      * @param place the path of the type, which names objects that have no name of their own
      */
-    CelType of(DeclaredType type, String place) {
+    private CelType of(DeclaredType type, String place) {
         return switch (type.kind()) {
             case DYN -> SimpleType.DYN;
             case BOOL -> SimpleType.BOOL;
@@ -94,7 +136,11 @@ final class TypeNames implements CelTypeProvider {
             case OPAQUE -> OpaqueType.create(type.name());
             case LIST -> ListType.create(of(element(type), place + ".@idx"));
             case MAP -> MapType.create(SimpleType.STRING, of(element(type), place + ".@elem"));
-            case OBJECT -> object(type, type.name().isEmpty() ? place : type.name());
+            case OBJECT -> {
+                String name = type.name().isEmpty() ? place : type.name();
+                objects.putIfAbsent(name, type);
+                yield StructTypeReference.create(name);
+            }
         };
     }
 
@@ -102,30 +148,53 @@ final class TypeNames implements CelTypeProvider {
         return Objects.requireNonNull(type.element(), "lists and maps have elements");
     }
 
-    private StructType object(DeclaredType type, String name) {
-        return objects.computeIfAbsent(
-                name,
-                same ->
-                        StructType.create(
-                                name,
-                                names(type),
-                                field ->
-                                        Optional.ofNullable(type.field(field))
-                                                .map(found ->
-                                                        of(found.type(), name + "." + field))));
+    /** The types that a type is made of, such as the key and value of a map. */
+    static List<CelType> parts(CelType type) {
+        return type instanceof TypeType value ? List.of(value.type()) : type.parameters();
     }
 
-    /**
-     * Fields whose names are reserved words, such as {@code namespace}, can be selected by both of
-     * their names.
-     */
-    private static ImmutableSet<String> names(DeclaredType type) {
-        Set<String> names =
-                type.fields().keySet().stream()
-                        .filter(name -> name.startsWith("__") && name.endsWith("__"))
-                        .map(name -> name.substring(2, name.length() - 2))
-                        .collect(Collectors.toSet());
-        return ImmutableSet.<String>builder().addAll(type.fields().keySet()).addAll(names).build();
+    /** A type as the message about a wrong result names it. */
+    static String full(CelType type) {
+        return append(new StringBuilder(), type, CelType::name).toString();
+    }
+
+    /** A type as the compiler's errors name it. */
+    static String shown(CelType type) {
+        return append(new StringBuilder(), type, TypeNames::shortName).toString();
+    }
+
+    /** The types of a call's arguments, in parentheses. */
+    static String shown(List<CelType> types) {
+        return append(new StringBuilder(), types, TypeNames::shortName).toString();
+    }
+
+    private static String shortName(CelType type) {
+        return switch (type.kind()) {
+            case TIMESTAMP -> "timestamp";
+            case DURATION -> "duration";
+            case NULL_TYPE -> "null";
+            case ERROR -> "!error!";
+            default -> type.name();
+        };
+    }
+
+    private static StringBuilder append(
+            StringBuilder text, CelType type, Function<CelType, String> name) {
+        text.append(name.apply(type));
+        return parts(type).isEmpty() ? text : append(text, parts(type), name);
+    }
+
+    private static StringBuilder append(
+            StringBuilder text, List<CelType> types, Function<CelType, String> name) {
+        text.append('(');
+        for (int i = 0; i < types.size(); i++) {
+            text.append(i == 0 ? "" : ", ");
+            if (text.length() > MAX_SHOWN_CHARACTERS) {
+                return text.append("...)");
+            }
+            append(text, types.get(i), name);
+        }
+        return text.append(')');
     }
 
     /**

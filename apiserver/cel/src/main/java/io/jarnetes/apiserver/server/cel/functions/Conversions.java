@@ -1,10 +1,10 @@
 package io.jarnetes.apiserver.server.cel.functions;
 
 import static io.jarnetes.apiserver.server.cel.functions.Library.A;
+import static io.jarnetes.apiserver.server.cel.values.EvaluationException.noSuchOverload;
 
 import com.google.protobuf.ByteString;
 import io.jarnetes.apiserver.server.cel.values.EvaluationException;
-import io.jarnetes.apiserver.server.cel.values.Null;
 import io.jarnetes.apiserver.server.cel.values.Text;
 import io.jarnetes.apiserver.server.cel.values.TypeValue;
 import io.jarnetes.apiserver.server.cel.values.Types;
@@ -29,7 +29,6 @@ final class Conversions {
 
     static void addTo(Library library) {
         library.body("int", a -> whole(a[0]), A)
-                .global("int", "duration_to_int64", Library.INT, a -> whole(a[0]), Library.DURATION)
                 .body("uint", a -> unsigned(a[0]), A)
                 .body("double", a -> real(a[0]), A)
                 .body("bool", a -> bool(a[0]), A)
@@ -37,14 +36,6 @@ final class Conversions {
                 .body("string", a -> text(a[0]), A)
                 .body("timestamp", a -> timestamp(a[0]), A)
                 .body("duration", a -> duration(a[0]), A)
-
-                // Upstream declares this conversion, but it always fails.
-                .global(
-                        "duration",
-                        "int64_to_duration",
-                        Library.DURATION,
-                        a -> duration(a[0]),
-                        Library.INT)
                 .body("dyn", a -> a[0], A)
                 .body("type", a -> new TypeValue(Types.name(a[0])), A);
     }
@@ -70,7 +61,8 @@ final class Conversions {
                     throw unfit(value, "int");
                 }
             }
-            default -> throw unfit(value, "int");
+            case String _ -> throw unfit(value, "int");
+            default -> throw noSuchOverload("int", value);
         };
     }
 
@@ -89,7 +81,8 @@ final class Conversions {
                     throw unfit(value, "uint");
                 }
             }
-            default -> throw unfit(value, "uint");
+            case String _ -> throw unfit(value, "uint");
+            default -> throw noSuchOverload("uint", value);
         };
     }
 
@@ -105,7 +98,7 @@ final class Conversions {
                     throw unfit(value, "double");
                 }
             }
-            default -> throw unfit(value, "double");
+            default -> throw noSuchOverload("double", value);
         };
     }
 
@@ -120,14 +113,14 @@ final class Conversions {
                 throw unfit(value, "bool");
             }
         }
-        throw unfit(value, "bool");
+        throw noSuchOverload("bool", value);
     }
 
     private static Object bytes(Object value) throws EvaluationException {
         return switch (value) {
             case ByteString bytes -> bytes;
             case String text -> ByteString.copyFromUtf8(text);
-            default -> throw unfit(value, "bytes");
+            default -> throw noSuchOverload("bytes", value);
         };
     }
 
@@ -148,14 +141,12 @@ final class Conversions {
             case Boolean v -> v.toString();
             case Long v -> v.toString();
             case Uint v -> v.toString();
-            case Null v -> v.toString();
             case Double v -> Text.of(v);
             case GoTimestamp v -> Text.of(v);
             case Duration v -> Text.of(v);
-            case TypeValue v -> v.toString();
             case Addresses.Ip v -> v.toString();
             case Addresses.Cidr v -> v.toString();
-            default -> throw unfit(value, "string");
+            default -> throw noSuchOverload("string", value);
         };
     }
 
@@ -175,7 +166,7 @@ final class Conversions {
                     throw unfit(value, "google.protobuf.Timestamp");
                 }
             }
-            default -> throw unfit(value, "google.protobuf.Timestamp");
+            default -> throw noSuchOverload("timestamp", value);
         };
     }
 
@@ -190,7 +181,7 @@ final class Conversions {
     private static Object duration(Object value) throws EvaluationException {
         return switch (value) {
             case Duration duration -> duration;
-
+            case Long _ -> throw unfit(value, "google.protobuf.Duration");
             case String text -> {
                 try {
                     yield GoDuration.parse(text);
@@ -198,7 +189,7 @@ final class Conversions {
                     throw unfit(value, "google.protobuf.Duration");
                 }
             }
-            default -> throw unfit(value, "google.protobuf.Duration");
+            default -> throw noSuchOverload("duration", value);
         };
     }
 }

@@ -25,10 +25,22 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The function {@code format}: {@code "%s has %d".format([name, count])}. */
-final class Formatting {
+public final class Formatting {
+
+    /** Makes the text for one clause, such as {@code %.2f}. */
+    @FunctionalInterface
+    public interface Printer {
+        /**
+         * Prints an argument.
+         *
+         * @throws EvaluationException if it doesn't fit the verb
+         */
+        String print(char verb, long precision, int argument) throws EvaluationException;
+    }
 
     private static final int DEFAULT_PRECISION = 6;
-    private static final int MAX_PRECISION_DIGITS = 3;
+    private static final int MAX_PRECISION = 999;
+    private static final String VERBS = "sdfebxXo";
     private static final Pattern CLAUSE = Pattern.compile("(?s)%(?:\\.([0-9]*))?(.?)");
     private static final String BAD_PRECISION =
             "could not parse formatting clause: error while parsing precision: ";
@@ -37,6 +49,19 @@ final class Formatting {
 
     static String format(String pattern, List<?> arguments) throws EvaluationException {
         Sizes.checkWhole(arguments);
+        return interpolate(
+                pattern,
+                arguments.size(),
+                (verb, precision, index) -> print(verb, precision, arguments.get(index)));
+    }
+
+    /**
+     * Replaces the clauses of a pattern.
+     *
+     * @throws EvaluationException if one is malformed or has no argument
+     */
+    public static String interpolate(String pattern, int arguments, Printer printer)
+            throws EvaluationException {
         StringBuilder text = new StringBuilder();
         Matcher clause = CLAUSE.matcher(pattern);
         int next = 0;
@@ -44,8 +69,8 @@ final class Formatting {
             clause.appendReplacement(text, "");
             if (clause.group().equals("%%")) {
                 text.append('%');
-            } else if (next < arguments.size()) {
-                text.append(clause(clause.group(1), clause.group(2), arguments.get(next++)));
+            } else if (next < arguments) {
+                text.append(clause(clause.group(1), clause.group(2), next++, printer));
             } else {
                 throw new EvaluationException("index " + next + " out of range");
             }
@@ -54,23 +79,18 @@ final class Formatting {
         return clause.appendTail(text).toString();
     }
 
-    private static int precision(String digits) throws EvaluationException {
-        if (digits.length() > MAX_PRECISION_DIGITS) {
-            // The result would have as many digits as the precision says, and could fill the
-            // memory.
-            throw new EvaluationException("precision " + digits + " is too large");
-        }
+    private static long precision(String digits) throws EvaluationException {
         try {
-            return Integer.parseInt(digits);
+            return GoStrconv.atoi(digits);
         } catch (NumberFormatException e) {
             throw new EvaluationException(
                     BAD_PRECISION
                             + "error while converting precision to integer: "
-                            + GoStrconv.syntaxError("Atoi", digits));
+                            + e.getMessage());
         }
     }
 
-    private static String clause(@Nullable String digits, String letter, Object value)
+    private static String clause(@Nullable String digits, String letter, int index, Printer printer)
             throws EvaluationException {
         if (letter.isEmpty()) {
             throw new EvaluationException(
@@ -78,22 +98,32 @@ final class Formatting {
                             ? "unexpected end of string"
                             : BAD_PRECISION + "could not find end of precision specifier");
         }
-        int precision = digits == null ? DEFAULT_PRECISION : precision(digits);
+        long precision = digits == null ? DEFAULT_PRECISION : precision(digits);
         char verb = (char) Byte.toUnsignedInt(letter.getBytes(UTF_8)[0]);
+        if (VERBS.indexOf(verb) < 0) {
+            throw new EvaluationException(
+                    "could not parse formatting clause: unrecognized formatting clause \""
+                            + verb
+                            + '"');
+        }
+        return printer.print(verb, precision, index);
+    }
+
+    private static String print(char verb, long precision, Object value)
+            throws EvaluationException {
+        if (precision > MAX_PRECISION) {
+            // The result would have that many digits, and could fill the memory.
+            throw new EvaluationException("precision " + precision + " is too large");
+        }
         return switch (verb) {
-            case 's' -> shown(value);
             case 'd' -> decimal(value);
-            case 'f' -> DoubleClauses.fixed(real(value, "fixed-point"), precision);
-            case 'e' -> DoubleClauses.scientific(real(value, "scientific"), precision);
+            case 'f' -> DoubleClauses.fixed(real(value, verb), (int) precision);
+            case 'e' -> DoubleClauses.scientific(real(value, verb), (int) precision);
             case 'b' -> binary(value);
             case 'x' -> hex(value);
             case 'X' -> hex(value).toUpperCase(Locale.ROOT);
             case 'o' -> octal(value);
-            default ->
-                    throw new EvaluationException(
-                            "could not parse formatting clause: unrecognized formatting clause \""
-                                    + verb
-                                    + '"');
+            default -> shown(value);
         };
     }
 
@@ -111,17 +141,26 @@ final class Formatting {
             case GoTimestamp v -> Conversions.text(v);
             case Duration v -> Conversions.text(v);
             case TypeValue v -> v.toString();
-            default ->
-                    throw unfit(
-                            "string clause can only be used on strings, bools, bytes, ints, doubles,"
-                                    + " maps, lists, types, durations, and timestamps",
-                            value);
+            default -> throw unfit('s', Types.name(value));
         };
     }
 
-    private static EvaluationException unfit(String rule, Object value) {
-        return new EvaluationException(
-                "error during formatting: " + rule + ", was given " + Types.name(value));
+    /** The error for an argument whose type the verb doesn't take. */
+    public static EvaluationException unfit(char verb, String type) {
+        String rule =
+                switch (verb) {
+                    case 'd' -> "decimal clause can only be used on integers";
+                    case 'f' -> "fixed-point clause can only be used on doubles";
+                    case 'e' -> "scientific clause can only be used on doubles";
+                    case 'b' -> "only integers and bools can be formatted as binary";
+                    case 'x', 'X' ->
+                            "only integers, byte buffers, and strings can be formatted as hex";
+                    case 'o' -> "octal clause can only be used on integers";
+                    default ->
+                            "string clause can only be used on strings, bools, bytes, ints,"
+                                    + " doubles, maps, lists, types, durations, and timestamps";
+                };
+        return new EvaluationException("error during formatting: " + rule + ", was given " + type);
     }
 
     private static String list(List<?> list) throws EvaluationException {
@@ -158,10 +197,10 @@ final class Formatting {
         if (value instanceof Long || value instanceof Uint) {
             return value.toString();
         }
-        throw unfit("decimal clause can only be used on integers", value);
+        throw unfit('d', Types.name(value));
     }
 
-    private static double real(Object value, String clause) throws EvaluationException {
+    private static double real(Object value, char verb) throws EvaluationException {
         if (value instanceof Double number) {
             return number;
         }
@@ -169,7 +208,7 @@ final class Formatting {
                 && List.of("NaN", "Infinity", "-Infinity").contains(text)) {
             return Double.parseDouble(text);
         }
-        throw unfit(clause + " clause can only be used on doubles", value);
+        throw unfit(verb, Types.name(value));
     }
 
     private static String binary(Object value) throws EvaluationException {
@@ -177,7 +216,7 @@ final class Formatting {
             case Long number -> (number < 0 ? "-" : "") + Long.toBinaryString(Math.abs(number));
             case Uint number -> Long.toBinaryString(number.bits());
             case Boolean flag -> flag ? "1" : "0";
-            default -> throw unfit("only integers and bools can be formatted as binary", value);
+            default -> throw unfit('b', Types.name(value));
         };
     }
 
@@ -188,10 +227,7 @@ final class Formatting {
             case String text ->
                     HexFormat.of().formatHex(ByteString.copyFromUtf8(text).toByteArray());
             case ByteString bytes -> HexFormat.of().formatHex(bytes.toByteArray());
-            default ->
-                    throw unfit(
-                            "only integers, byte buffers, and strings can be formatted as hex",
-                            value);
+            default -> throw unfit('x', Types.name(value));
         };
     }
 
@@ -199,7 +235,7 @@ final class Formatting {
         return switch (value) {
             case Long number -> (number < 0 ? "-" : "") + Long.toOctalString(Math.abs(number));
             case Uint number -> Long.toOctalString(number.bits());
-            default -> throw unfit("octal clause can only be used on integers", value);
+            default -> throw unfit('o', Types.name(value));
         };
     }
 }

@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.cel.functions;
 
-import dev.cel.common.CelFunctionDecl;
+import dev.cel.common.CelOverloadDecl;
 import io.jarnetes.apiserver.server.cel.values.EvaluationException;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ public final class Functions {
     private final Map<String, List<Overload>> overloads;
 
     /** By the minor version from which they apply. */
-    private final NavigableMap<Integer, List<CelFunctionDecl>> declarations;
+    private final NavigableMap<Integer, Map<String, List<CelOverloadDecl>>> declarations;
 
     private Functions(Library library) {
         this.overloads = library.overloads();
@@ -28,6 +28,7 @@ public final class Functions {
 
     public static Functions kubernetes() {
         Library library = new Library();
+        Signatures.addTo(library);
         Operators.addTo(library);
         Conversions.addTo(library);
         TimeFunctions.addTo(library);
@@ -49,8 +50,8 @@ public final class Functions {
         return new Functions(library);
     }
 
-    /** The functions of a minor version that the compiler doesn't know by itself. */
-    public List<CelFunctionDecl> declarations(int minor) {
+    /** The overloads of each function of a minor version. */
+    public Map<String, List<CelOverloadDecl>> declarations(int minor) {
         return Objects.requireNonNull(declarations.floorEntry(minor)).getValue();
     }
 

@@ -1,6 +1,5 @@
 package io.jarnetes.apiserver.server.cel.functions;
 
-import dev.cel.common.CelFunctionDecl;
 import dev.cel.common.CelOverloadDecl;
 import dev.cel.common.types.CelType;
 import dev.cel.common.types.ListType;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Collects functions while a library is put together. */
 final class Library {
@@ -31,14 +31,15 @@ final class Library {
 
     private final Map<String, List<Overload>> overloads = new LinkedHashMap<>();
     private final Map<String, List<CelOverloadDecl>> declarations = new LinkedHashMap<>();
-    private final NavigableMap<Integer, List<CelFunctionDecl>> byMinor = new TreeMap<>();
+    private final NavigableMap<Integer, Map<String, List<CelOverloadDecl>>> byMinor =
+            new TreeMap<>();
     private int minor;
 
     static CelType opaque(String name) {
         return OpaqueType.create(name);
     }
 
-    /** A function that the compiler has declared already. */
+    /** The body of a function whose overloads are in {@link Signatures}. */
     Library body(String name, Overload.Body body, CelType... parameters) {
         return add(name, "", body, parameters);
     }
@@ -64,7 +65,7 @@ final class Library {
         return add(name, id, body, parameters);
     }
 
-    private void declare(String name, CelOverloadDecl overload) {
+    void declare(String name, CelOverloadDecl overload) {
         declarations.computeIfAbsent(name, same -> new ArrayList<>()).add(overload);
     }
 
@@ -75,15 +76,16 @@ final class Library {
         return this;
     }
 
-    NavigableMap<Integer, List<CelFunctionDecl>> declarations() {
+    NavigableMap<Integer, Map<String, List<CelOverloadDecl>>> declarations() {
         byMinor.put(minor, declared());
         return byMinor;
     }
 
-    private List<CelFunctionDecl> declared() {
+    private Map<String, List<CelOverloadDecl>> declared() {
         return declarations.entrySet().stream()
-                .map(each -> CelFunctionDecl.newFunctionDeclaration(each.getKey(), each.getValue()))
-                .toList();
+                .collect(
+                        Collectors.toUnmodifiableMap(
+                                Map.Entry::getKey, each -> List.copyOf(each.getValue())));
     }
 
     Map<String, List<Overload>> overloads() {

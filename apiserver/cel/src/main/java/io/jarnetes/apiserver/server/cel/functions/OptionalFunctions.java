@@ -8,6 +8,7 @@ import dev.cel.common.types.MapType;
 import dev.cel.common.types.OptionalType;
 import io.jarnetes.apiserver.server.cel.values.EvaluationException;
 import io.jarnetes.apiserver.server.cel.values.Null;
+import io.jarnetes.apiserver.server.cel.values.Text;
 import io.jarnetes.apiserver.server.cel.values.Types;
 import io.jarnetes.apiserver.server.cel.values.Uint;
 import java.util.ArrayList;
@@ -99,7 +100,7 @@ final class OptionalFunctions {
         for (Map.Entry<?, ?> each : more.entrySet()) {
             if (joined.putIfAbsent(each.getKey(), each.getValue()) != null) {
                 throw new EvaluationException(
-                        "insert failed: key " + each.getKey() + " already exists");
+                        "insert failed: key " + Text.of(each.getKey()) + " already exists");
             }
         }
         return joined;

@@ -17,7 +17,7 @@ import java.util.Optional;
 /**
  * One overload of a function: its parameters and its body.
  *
- * @param id the compiler's name for it; empty for overloads that the compiler declares itself
+ * @param id the compiler's name for it; empty for a body that serves {@link Signatures}
  */
 record Overload(String id, List<CelType> parameters, Body body) {
 

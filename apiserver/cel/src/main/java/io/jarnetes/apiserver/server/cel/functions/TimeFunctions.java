@@ -37,20 +37,28 @@ final class TimeFunctions {
         part(library, "getMinutes", LocalDateTime::getMinute);
         part(library, "getSeconds", LocalDateTime::getSecond);
         part(library, "getMilliseconds", time -> time.getNano() / NANOS_OF_MILLI);
-        library.body("getHours", a -> whole(a[0], Duration.ofHours(1)), DURATION)
-                .body("getMinutes", a -> whole(a[0], Duration.ofMinutes(1)), DURATION)
-                .body("getSeconds", a -> whole(a[0], Duration.ofSeconds(1)), DURATION)
-                .body(
-                        "getMilliseconds",
-                        a -> ((Duration) a[0]).toNanos() / NANOS_OF_MILLI,
-                        DURATION);
+        length(library, "getHours", a -> whole(a[0], Duration.ofHours(1)));
+        length(library, "getMinutes", a -> whole(a[0], Duration.ofMinutes(1)));
+        length(library, "getSeconds", a -> whole(a[0], Duration.ofSeconds(1)));
+        length(library, "getMilliseconds", a -> ((Duration) a[0]).toNanos() / NANOS_OF_MILLI);
         arithmetic(library);
     }
 
+    private static void length(Library library, String name, Overload.Body body) {
+        library.member(name, "duration_" + name, Library.INT, body, DURATION);
+    }
+
     private static void part(Library library, String name, ToIntFunction<LocalDateTime> part) {
-        library.body(name, a -> (long) part.applyAsInt(local(a[0], "UTC")), TIMESTAMP)
-                .body(
+        library.member(
                         name,
+                        "timestamp_" + name,
+                        Library.INT,
+                        a -> (long) part.applyAsInt(local(a[0], "UTC")),
+                        TIMESTAMP)
+                .member(
+                        name,
+                        "timestamp_" + name + "_in_zone",
+                        Library.INT,
                         a -> (long) part.applyAsInt(local(a[0], (String) a[1])),
                         TIMESTAMP,
                         STRING);

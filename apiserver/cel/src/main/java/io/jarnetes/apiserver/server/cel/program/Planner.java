@@ -6,17 +6,23 @@ import dev.cel.common.ast.CelConstant;
 import dev.cel.common.ast.CelExpr;
 import dev.cel.common.ast.CelReference;
 import dev.cel.common.types.CelKind;
+import dev.cel.common.types.TypeType;
 import io.jarnetes.apiserver.server.cel.functions.Functions;
 import io.jarnetes.apiserver.server.cel.program.Attribute.Part;
 import io.jarnetes.apiserver.server.cel.values.EvaluationException;
 import io.jarnetes.apiserver.server.cel.values.Null;
 import io.jarnetes.apiserver.server.cel.values.TypeValue;
+import io.jarnetes.apiserver.server.cel.values.Types;
 import io.jarnetes.apiserver.server.cel.values.Uint;
+import io.jarnetes.apiserver.server.regexp.GoRegexp;
+import io.jarnetes.apiserver.server.regexp.RegexpException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns a checked expression into steps. Constant parts are evaluated here, and cost nothing at run
@@ -25,7 +31,29 @@ import java.util.Set;
 public final class Planner {
 
     private static final Set<String> CONVERSIONS =
-            Set.of("int", "uint", "double", "bool", "string", "bytes", "duration", "timestamp");
+            Set.of(
+                    "int",
+                    "uint",
+                    "double",
+                    "bool",
+                    "string",
+                    "bytes",
+                    "duration",
+                    "timestamp",
+                    "dyn",
+                    "type");
+    private static final Set<String> SEARCHES = Set.of("matches", "find", "findAll");
+
+    /** The types of constants that can't be an index or key, with their names in Go. */
+    private static final Map<String, String> NO_KEYS =
+            Map.of(
+                    "bytes", "types.Bytes",
+                    "null_type", "types.Null",
+                    "list", "*types.baseList",
+                    "map", "*types.baseMap",
+                    "type", "*types.Type",
+                    "google.protobuf.Duration", "types.Duration",
+                    "google.protobuf.Timestamp", "types.Timestamp");
 
     private record Local(String name, int slot) {}
 
@@ -33,6 +61,7 @@ public final class Planner {
     private final Functions functions;
     private final Deque<Local> locals = new ArrayDeque<>();
     private int slots;
+    private @Nullable String fault;
 
     private Planner(CelAbstractSyntaxTree tree, Functions functions) {
         this.tree = tree;
@@ -43,7 +72,7 @@ public final class Planner {
     public static Program plan(CelAbstractSyntaxTree tree, Functions functions) {
         Planner planner = new Planner(tree, functions);
         Step root = planner.step(tree.getExpr());
-        return new Program(root, planner.slots);
+        return new Program(root, planner.slots, planner.fault);
     }
 
     private Step step(CelExpr expression) {
@@ -60,7 +89,8 @@ public final class Planner {
         };
     }
 
-    static Object constant(CelConstant constant) {
+    /** The value of a literal. */
+    public static Object constant(CelConstant constant) {
         return switch (constant.getKind()) {
             case BOOLEAN_VALUE -> constant.booleanValue();
             case INT64_VALUE -> constant.int64Value();
@@ -72,22 +102,17 @@ public final class Planner {
         };
     }
 
-    private Step ident(CelExpr expression, String written) {
+    private Step ident(CelExpr expression, String name) {
         for (Local local : locals) {
-            if (local.name().equals(written)) {
+            if (local.name().equals(name)) {
                 return new Attribute(frame -> value(frame, local.slot()), List.of());
             }
         }
-        String name =
-                tree.getReference(expression.id())
-                        .map(CelReference::name)
-                        .filter(known -> !known.isEmpty())
-                        .orElse(written);
-        boolean type =
-                tree.getType(expression.id())
-                        .filter(known -> known.kind() == CelKind.TYPE)
-                        .isPresent();
-        if (type) {
+        if (tree.getTypeOrThrow(expression.id()) instanceof TypeType type) {
+            if (type.type().kind() == CelKind.STRUCT) {
+                // Upstream's checker knows the types of objects by name, but its runtime doesn't.
+                failed("reference to undefined type: " + name);
+            }
             return new Step.Constant(new TypeValue(name));
         }
         return new Attribute(frame -> variable(frame, name), List.of());
@@ -109,11 +134,6 @@ public final class Planner {
 
     private Step select(CelExpr expression) {
         CelExpr.CelSelect select = expression.select();
-        boolean qualified = tree.getReference(expression.id()).isPresent();
-        if (qualified && !select.testOnly()) {
-            // A variable with dots in its name, such as authorizer.requestResource.
-            return ident(expression, "");
-        }
         Attribute operand = Attribute.of(step(select.operand()));
         return select.testOnly()
                 ? operand.test(select.field())
@@ -148,11 +168,23 @@ public final class Planner {
         };
     }
 
-    private static Step part(List<Step> arguments, boolean optional) {
+    private Step part(List<Step> arguments, boolean optional) {
+        if (arguments.get(1) instanceof Step.Constant(Object key)
+                && NO_KEYS.containsKey(Types.name(key))) {
+            failed("invalid qualifier type: " + NO_KEYS.get(Types.name(key)));
+        }
         return Attribute.of(arguments.get(0)).with(new Part(arguments.get(1), optional));
     }
 
-    private static Step function(FunctionCall call) {
+    private Step function(FunctionCall call) {
+        if (SEARCHES.contains(call.function().name())
+                && call.arguments().get(1) instanceof Step.Constant(String regexp)) {
+            try {
+                GoRegexp.compile(regexp);
+            } catch (RegexpException e) {
+                failed(e.getMessage());
+            }
+        }
         if (call.function().name().equals("@in")
                 && call.arguments().get(1) instanceof Step.Constant list) {
             // Searching a list of constants costs only the evaluation of the item.
@@ -166,15 +198,23 @@ public final class Planner {
         try {
             return new Step.Constant(call.run(new Frame(name -> null, 0, Long.MAX_VALUE)));
         } catch (EvaluationException e) {
+            failed(e.getMessage());
             return call;
+        }
+    }
+
+    private void failed(@Nullable String why) {
+        if (fault == null) {
+            fault = why;
         }
     }
 
     private Step list(CelExpr.CelList list) {
         List<Constructors.Item> items = new ArrayList<>();
+        Set<Integer> optionals = Set.copyOf(list.optionalIndices());
         int index = 0;
         for (CelExpr element : list.elements()) {
-            boolean optional = list.optionalIndices().contains(index++);
+            boolean optional = optionals.contains(index++);
             items.add(new Constructors.Item(step(element), optional));
         }
         boolean constant =

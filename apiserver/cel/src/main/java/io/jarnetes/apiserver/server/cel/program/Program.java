@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.cel.program;
 
 import io.jarnetes.apiserver.server.cel.values.EvaluationException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** An expression that can be run. */
@@ -17,10 +18,17 @@ public final class Program {
 
     private final Step root;
     private final int slots;
+    private final @Nullable String fault;
 
-    Program(Step root, int slots) {
+    Program(Step root, int slots, @Nullable String fault) {
         this.root = root;
         this.slots = slots;
+        this.fault = fault;
+    }
+
+    /** The error of the first constant part that can only fail, such as {@code uint(-1)}. */
+    public Optional<String> fault() {
+        return Optional.ofNullable(fault);
     }
 
     /**

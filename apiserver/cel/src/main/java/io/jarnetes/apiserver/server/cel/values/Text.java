@@ -30,6 +30,7 @@ public final class Text {
             case Optional<?> optional ->
                     optional.map(present -> "optional(" + of(present) + ")")
                             .orElse("optional.none()");
+            case Opaque opaque -> opaque.typeName();
             default -> value.toString();
         };
     }

@@ -87,7 +87,8 @@ public final class JwtExpressions {
         if (!text.isEmpty() && !claims.containsKey(text)) {
             if (claimsCompiler == null) {
                 claimsCompiler =
-                        Expressions.over(Map.of("claims", DeclaredType.map(DeclaredType.DYN, 0)));
+                        Expressions.over(Map.of("claims", DeclaredType.map(DeclaredType.DYN, 0)))
+                                .strict();
             }
             String field = path + (path.endsWith(".value") ? "Expression" : ".expression");
             compile(claimsCompiler, text, field, claims, errors);
@@ -97,7 +98,7 @@ public final class JwtExpressions {
     private void user(String text, String path, List<FieldError> errors) {
         if (!text.isEmpty() && !users.containsKey(text)) {
             if (userCompiler == null) {
-                userCompiler = Expressions.over(Map.of("user", user()));
+                userCompiler = Expressions.over(Map.of("user", user())).strict();
             }
             compile(userCompiler, text, path + ".expression", users, errors);
         }

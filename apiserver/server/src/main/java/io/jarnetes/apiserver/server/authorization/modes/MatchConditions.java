@@ -34,7 +34,7 @@ public final class MatchConditions {
         }
         Set<String> seen = new HashSet<>();
         Expressions compiler =
-                texts.isEmpty() ? null : Expressions.over(Map.of("request", request()));
+                texts.isEmpty() ? null : Expressions.over(Map.of("request", request())).strict();
         for (int i = 0; i < texts.size(); i++) {
             String field = path + ".matchConditions[" + i + "].expression";
             String text = texts.get(i);
