@@ -38,9 +38,13 @@ class PolicyStatusStoreTest {
 
     /** The {@code status.typeChecking} after the controller has written this one. */
     private JsonNode checked(String written) throws Exception {
+        return checked(POLICY, written);
+    }
+
+    private JsonNode checked(String policy, String written) throws Exception {
         try (ServedApi api = new ServedApi(dir);
                 ServedClient client = new ServedClient(api.url())) {
-            assertThat(client.call("POST", POLICIES, headers("application/yaml"), POLICY).status())
+            assertThat(client.call("POST", POLICIES, headers("application/yaml"), policy).status())
                     .isEqualTo(201);
             String status =
                     "{\"status\":{\"observedGeneration\":1,\"typeChecking\":%s}}"
@@ -60,6 +64,13 @@ class PolicyStatusStoreTest {
 
     private static Map<String, String> headers(String type) {
         return Map.of("Authorization", "Bearer admin", "Content-Type", type);
+    }
+
+    @Test
+    void manyLongWarningsStillFitIntoTheObject() throws Exception {
+        String misspelt = "  - expression: " + "object.typo || ".repeat(100) + "true\n";
+        assertThat(checked(POLICY + misspelt.repeat(10), "{}").toString().length())
+                .isBetween(100_000, 110_000);
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.jarnetes.apiserver.server.cel.ExpressionException.Kind;
 import io.jarnetes.apiserver.server.cel.Expressions;
 import io.jarnetes.apiserver.server.cel.program.Variables;
 import io.jarnetes.apiserver.server.cel.types.DeclaredType;
+import io.jarnetes.apiserver.server.errors.FieldErrors;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,9 +16,10 @@ public final class RequestExpression {
 
     private final String text;
     private final @Nullable Expression compiled;
-    private final String error;
+    private final @Nullable ExpressionException error;
 
-    private RequestExpression(String text, @Nullable Expression compiled, String error) {
+    private RequestExpression(
+            String text, @Nullable Expression compiled, @Nullable ExpressionException error) {
         this.text = text;
         this.compiled = compiled;
         this.error = error;
@@ -32,9 +34,12 @@ public final class RequestExpression {
         try {
             Expression compiled = language.compile(text);
             String mismatch = mismatch(compiled.typeName(), types);
-            return new RequestExpression(text, mismatch.isEmpty() ? compiled : null, mismatch);
+            return mismatch.isEmpty()
+                    ? new RequestExpression(text, compiled, null)
+                    : new RequestExpression(
+                            text, null, new ExpressionException(Kind.COMPILATION, mismatch));
         } catch (ExpressionException e) {
-            return new RequestExpression(text, null, e.getMessage());
+            return new RequestExpression(text, null, e);
         }
     }
 
@@ -54,7 +59,18 @@ public final class RequestExpression {
 
     /** Why it can't be compiled; empty if it can. */
     public String error() {
-        return error;
+        return error == null ? "" : error.getMessage();
+    }
+
+    /**
+     * Reports why it can't be compiled, if so.
+     *
+     * @param shown the value of the field
+     */
+    public void report(String field, String shown, FieldErrors errors) {
+        if (error != null) {
+            errors.add(error.at(field, shown));
+        }
     }
 
     /** The type of its result, for a variable that holds it. */
@@ -90,7 +106,7 @@ public final class RequestExpression {
      */
     public Object value(Variables variables, Budget budget) throws ExpressionException {
         if (compiled == null) {
-            throw new ExpressionException(Kind.COMPILATION, error);
+            throw new ExpressionException(Kind.COMPILATION, error());
         }
         return compiled.evaluate(variables, budget);
     }

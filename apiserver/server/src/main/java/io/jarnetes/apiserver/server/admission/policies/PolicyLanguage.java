@@ -10,6 +10,7 @@ import io.jarnetes.apiserver.server.cel.types.DeclaredType;
 import io.jarnetes.apiserver.server.cel.values.CostLimitException;
 import io.jarnetes.apiserver.server.cel.values.EvaluationException;
 import io.jarnetes.apiserver.server.cel.values.LazyObject;
+import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
@@ -32,17 +33,17 @@ public final class PolicyLanguage {
     private final Expressions expressions;
     private final Expressions messages;
     private final Map<String, RequestExpression> variables;
-    private final List<String> errors;
+    private final List<RequestExpression> inOrder;
 
     private PolicyLanguage(
             Expressions expressions,
             Expressions messages,
             Map<String, RequestExpression> variables,
-            List<String> errors) {
+            List<RequestExpression> inOrder) {
         this.expressions = expressions;
         this.messages = messages;
         this.variables = variables;
-        this.errors = errors;
+        this.inOrder = inOrder;
     }
 
     /** Compiles the variables of a policy's spec. */
@@ -59,37 +60,41 @@ public final class PolicyLanguage {
             given.put(RequestTypes.PARAMS, parameters);
         }
         Map<String, RequestExpression> compiled = new LinkedHashMap<>();
-        Map<String, DeclaredType> types = new LinkedHashMap<>();
-        List<String> errors = new ArrayList<>();
+        // The fields grow in the loop, so each variable sees only those before it.
+        Map<String, DeclaredType.Field> fields = new HashMap<>();
+        DeclaredType own = DeclaredType.object(TYPE, fields, 0);
+        Expressions language = over(given, true, own);
+        List<RequestExpression> inOrder = new ArrayList<>();
+        long characters = 0;
         for (JsonNode variable : Trees.items(spec, "variables")) {
             String name = Trees.text(variable, "name");
-            RequestExpression expression =
-                    RequestExpression.compile(
-                            over(given, true, types),
-                            Trees.text(variable, "expression"),
-                            List.of());
+            String text = Trees.text(variable, "expression");
+            RequestExpression expression = RequestExpression.compile(language, text, List.of());
             compiled.put(name, expression);
-            errors.add(expression.error());
-            if (!Trees.text(variable, "expression").isBlank()) {
-                types.put(name, expression.type());
+            inOrder.add(expression);
+            if (!text.isBlank()) {
+                fields.put(name, new DeclaredType.Field(name, expression.type()));
+                characters += expression.error().length();
+            }
+            if (characters > FieldErrors.MAX_CHARACTERS) {
+                // The policy is refused, and further errors wouldn't be shown.
+                break;
             }
         }
-        Map<String, DeclaredType> known = compiled.isEmpty() ? null : types;
+        DeclaredType known = compiled.isEmpty() ? null : own;
         return new PolicyLanguage(
                 over(given, true, known),
                 over(given, false, known),
                 Map.copyOf(compiled),
-                List.copyOf(errors));
+                List.copyOf(inOrder));
     }
 
     private static Expressions over(
-            Map<String, DeclaredType> given,
-            boolean authorizer,
-            @Nullable Map<String, DeclaredType> variables) {
+            Map<String, DeclaredType> given, boolean authorizer, @Nullable DeclaredType variables) {
         Map<String, DeclaredType> types = RequestTypes.of(false, authorizer);
         types.putAll(given);
         if (variables != null) {
-            types.put(RequestTypes.VARIABLES, DeclaredType.object(TYPE, variables));
+            types.put(RequestTypes.VARIABLES, variables);
         }
         return Expressions.over(types);
     }
@@ -108,9 +113,9 @@ public final class PolicyLanguage {
         return expressions.withPatches();
     }
 
-    /** The error of each variable's expression; empty for one without errors. */
-    public List<String> variableErrors() {
-        return errors;
+    /** The variables' expressions in their order. The list ends early after very many errors. */
+    public List<RequestExpression> variables() {
+        return inOrder;
     }
 
     /** Adds the policy's variables to those of a request. */

@@ -32,6 +32,9 @@ public final class TypeChecker {
     /** Upstream checks no more kinds than this. */
     private static final int MAX_KINDS = 10;
 
+    /** The warnings are stored with the policy, which must still fit into etcd. */
+    private static final int MAX_CHARACTERS = 100_000;
+
     private static final Comparator<GroupVersionKind> ORDER =
             Comparator.comparing(GroupVersionKind::group)
                     .thenComparing(GroupVersionKind::version)
@@ -57,18 +60,21 @@ public final class TypeChecker {
             KindTypes.of(schema, kind)
                     .ifPresent(type ->
                             languages.put(
-                                    kind, PolicyLanguage.of(spec, type, params).expressions()));
+                                    kind,
+                                    PolicyLanguage.of(spec, type, params).expressions().strict()));
         }
         ObjectNode result = Trees.object();
         int place = 0;
+        int room = MAX_CHARACTERS;
         for (JsonNode validation : Trees.items(spec, "validations")) {
             for (String field : List.of("expression", "messageExpression")) {
-                String warning = warning(languages, Trees.text(validation, field));
+                String warning = room > 0 ? warning(languages, Trees.text(validation, field)) : "";
                 if (!warning.isEmpty()) {
                     result.withArrayProperty("expressionWarnings")
                             .addObject()
                             .put("fieldRef", "spec.validations[" + place + "]." + field)
-                            .put("warning", warning);
+                            .put("warning", warning.substring(0, Math.min(room, warning.length())));
+                    room -= warning.length();
                 }
             }
             place++;

@@ -7,6 +7,7 @@ import io.jarnetes.apiserver.server.cel.ExpressionException;
 import io.jarnetes.apiserver.server.cel.program.Variables;
 import io.jarnetes.apiserver.server.cel.values.Null;
 import io.jarnetes.apiserver.server.cel.values.Types;
+import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.kubemodel.Trees;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -98,7 +99,9 @@ final class Validations {
         Budget budget = new Budget(Budget.OBJECT);
         Variables variables = evaluation.variables(budget);
         List<Complaint> complaints = new ArrayList<>();
-        for (int i = 0; i < validations.size(); i++) {
+        long characters = 0;
+        // Each error can show the same large value, so the rest is skipped beyond a limit.
+        for (int i = 0; i < validations.size() && characters <= FieldErrors.MAX_CHARACTERS; i++) {
             Validation validation = validations.get(i);
             try {
                 if (!Boolean.TRUE.equals(validation.condition().evaluate(variables, budget))) {
@@ -114,6 +117,7 @@ final class Validations {
                 }
                 if (!failsOpen) {
                     complaints.add(new Complaint(i, e.getMessage(), ""));
+                    characters += e.getMessage().length();
                 }
             }
         }

@@ -161,13 +161,8 @@ final class PolicyRules {
     }
 
     static void compiles(Field expression, String text, Expressions language, List<String> types) {
-        complain(expression, text, RequestExpression.compile(language, text, types).error());
-    }
-
-    static void complain(Field expression, String text, String error) {
-        if (!error.isEmpty()) {
-            expression.invalid(text, error);
-        }
+        RequestExpression.compile(language, text, types)
+                .report(expression.path(), text, expression.errors());
     }
 
     static void variables(Field variables, PolicyLanguage language) {
@@ -184,8 +179,10 @@ final class PolicyRules {
             Field expression = variable.at("expression");
             if (expression.text().isBlank()) {
                 expression.required("expression is not specified");
-            } else {
-                complain(expression, expression.text(), language.variableErrors().get(i));
+            } else if (i < language.variables().size()) {
+                language.variables()
+                        .get(i)
+                        .report(expression.path(), expression.text(), expression.errors());
             }
         }
     }

@@ -127,12 +127,8 @@ public final class ValidatingAdmissionPolicies implements Strategy {
         } else if (text.getBytes(StandardCharsets.UTF_8).length > MAX_ANNOTATION_BYTES) {
             value.required("must not exceed " + MAX_ANNOTATION_BYTES + " bytes in length");
         } else {
-            PolicyRules.complain(
-                    value,
-                    value.text(),
-                    RequestExpression.compile(
-                                    language.expressions(), text, List.of("string", "null_type"))
-                            .error());
+            RequestExpression.compile(language.expressions(), text, List.of("string", "null_type"))
+                    .report(value.path(), value.text(), value.errors());
         }
     }
 

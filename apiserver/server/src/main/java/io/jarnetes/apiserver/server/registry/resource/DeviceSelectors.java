@@ -56,7 +56,7 @@ final class DeviceSelectors {
                 expression.forbidden("too complex, exceeds cost limit");
             }
         } catch (ExpressionException e) {
-            expression.invalid(String.valueOf(e.getMessage()));
+            expression.errors().add(e.at(expression.path(), expression.text()));
         }
     }
 }
