@@ -21,8 +21,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The compiler's work and its messages are bounded, whatever the expression. */
 class CompilerLimitsTest {
 
-    /** ANTLR's lexer makes some kB of garbage for each character that is unknown or not ASCII. */
-    private static final int MAX_RANDOM_CHARACTERS = 25_000;
+    /**
+     * ANTLR's work is linear, but it makes kilobytes of garbage for each negative number and each
+     * character beyond ASCII. Longer runs of them would pass the limit for allocations.
+     */
+    private static final int MAX_RANDOM_CHARACTERS = 12_000;
 
     private static final String TOO_COMPLEX = "expression is too complex to check its types";
     private static final Expressions LANGUAGE =
@@ -44,6 +47,8 @@ class CompilerLimitsTest {
                 arguments("[1]" + ".map(a, [[[[[[[[a]]]]]]]])".repeat(200), TOO_COMPLEX),
                 arguments(wide + ".all(a, size(" + "a,".repeat(40) + "a))", ", ...)'"),
                 arguments("self" + ".optMap(a, a)".repeat(100), "OK"),
+                arguments("1" + "% -2".repeat(6_000), "recursion limit exceeded"),
+                arguments("[".repeat(200) + "-2,".repeat(1_000) + "]".repeat(200), "OK"),
                 arguments("1==1&&".repeat(16_000) + "true", "OK"),
                 arguments("[" + "[],".repeat(30_000) + "]", "OK"),
                 arguments("self" + ("." + "a".repeat(390)).repeat(240), "OK"),
