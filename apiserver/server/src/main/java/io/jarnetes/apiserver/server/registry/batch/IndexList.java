@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.registry.batch;
 
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.text.GoQuote;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +11,15 @@ import org.jspecify.annotations.Nullable;
  * @param complaint why it is malformed, in upstream's words; null if it isn't
  */
 record IndexList(long total, @Nullable String complaint) {
+
+    /** Checks the list in the field with this name, and returns its {@link #total}. */
+    static long validate(Field parent, String name, long completions) {
+        IndexList list = parse(parent.at(name).text(), completions);
+        if (list.complaint != null) {
+            parent.at(name).invalid("error parsing " + name + ": " + list.complaint);
+        }
+        return list.total;
+    }
 
     /**
      * @param completions all indexes must be smaller

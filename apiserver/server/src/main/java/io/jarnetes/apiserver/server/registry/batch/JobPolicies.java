@@ -1,15 +1,12 @@
 package io.jarnetes.apiserver.server.registry.batch;
 
-import io.jarnetes.apiserver.server.errors.FieldError;
-import io.jarnetes.apiserver.server.errors.FieldErrors;
-import io.jarnetes.apiserver.server.registry.apps.WorkloadStrategy;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import io.jarnetes.text.GoQuote;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import tools.jackson.databind.JsonNode;
 
 /**
  * The rules of {@code podFailurePolicy}, by which pods can make a Job fail, and of {@code
@@ -28,178 +25,117 @@ final class JobPolicies {
 
     private JobPolicies() {}
 
-    static void failure(JsonNode spec, String path, FieldErrors errors) {
-        JsonNode rules = spec.path("podFailurePolicy").path("rules");
-        atMost(rules, MAX_RULES, path + ".rules", errors);
-        JsonNode pod = spec.path("template").path("spec");
+    static void failure(Field spec) {
+        Field rules = spec.at("podFailurePolicy").at("rules");
+        rules.maxItems(MAX_RULES);
+        Field pod = spec.at("template").at("spec");
         Set<String> containers = new HashSet<>();
-        for (String field : List.of("containers", "initContainers")) {
-            pod.path(field).forEach(each -> containers.add(each.path("name").asString("")));
+        for (String list : List.of("containers", "initContainers")) {
+            pod.at(list).items().forEach(each -> containers.add(each.at("name").text()));
         }
-        for (int i = 0; i < rules.size(); i++) {
-            String rule = path + ".rules[" + i + "]";
-            action(spec, rules.get(i).path("action").asString(""), rule + ".action", errors);
-            failureRule(rules.get(i), rule, containers, errors);
-        }
-    }
-
-    private static void action(JsonNode spec, String action, String path, FieldErrors errors) {
-        if (action.equals("FailIndex")) {
-            if (!spec.hasNonNull("backoffLimitPerIndex")) {
-                errors.invalid(path, action, "requires the backoffLimitPerIndex to be set");
+        for (Field rule : rules.items()) {
+            Field action = rule.at("action");
+            oneOf(action, ACTIONS);
+            if (action.text().equals("FailIndex") && !spec.at("backoffLimitPerIndex").set()) {
+                action.invalid("requires the backoffLimitPerIndex to be set");
             }
-        } else {
-            oneOf(ACTIONS, action, path, errors);
+            failureRule(rule, containers);
         }
     }
 
-    private static void failureRule(
-            JsonNode rule, String path, Set<String> containers, FieldErrors errors) {
-        boolean byCode = rule.hasNonNull("onExitCodes");
-        boolean byCondition = !rule.path("onPodConditions").isEmpty();
-        if (byCode) {
-            exitCodes(rule.path("onExitCodes"), path + ".onExitCodes", containers, errors);
+    private static void failureRule(Field rule, Set<String> containers) {
+        Field codes = rule.at("onExitCodes");
+        Field conditions = rule.at("onPodConditions");
+        if (codes.set()) {
+            exitCodes(codes, containers);
         }
-        if (byCondition) {
-            conditions(rule.path("onPodConditions"), path + ".onPodConditions", errors);
+        conditions.maxItems(MAX_CONDITIONS);
+        for (Field condition : conditions.items()) {
+            condition.at("type").follows(NameRules::qualifiedName);
+            oneOf(condition.at("status"), STATUSES);
         }
-        if (byCode == byCondition) {
-            String complaint = byCode ? "specifying both" : "specifying one of";
-            String rest = byCode ? " is not supported" : " is required";
-            errors.add(
-                    new FieldError(
-                            FieldError.Type.INVALID,
-                            path,
-                            null,
-                            complaint + " OnExitCodes and OnPodConditions" + rest));
+        if (codes.set() && !conditions.empty()) {
+            JobRules.invalidWithoutValue(
+                    rule, "specifying both OnExitCodes and OnPodConditions is not supported");
+        } else if (!codes.set() && conditions.empty()) {
+            JobRules.invalidWithoutValue(
+                    rule, "specifying one of OnExitCodes and OnPodConditions is required");
         }
     }
 
-    private static void exitCodes(
-            JsonNode codes, String path, Set<String> containers, FieldErrors errors) {
-        String operator = codes.path("operator").asString("");
-        oneOf(OPERATORS, operator, path + ".operator", errors);
-        if (codes.hasNonNull("containerName")
-                && !containers.contains(codes.path("containerName").asString(""))) {
-            errors.invalid(
-                    path + ".containerName",
-                    codes.path("containerName"),
+    private static void exitCodes(Field codes, Set<String> containers) {
+        oneOf(codes.at("operator"), OPERATORS);
+        Field container = codes.at("containerName");
+        if (container.set() && !containers.contains(container.text())) {
+            container.invalid(
                     "must be one of the container or initContainer names in the pod template");
         }
-        JsonNode values = codes.path("values");
-        String field = path + ".values";
-        if (values.isEmpty()) {
-            errors.invalid(
-                    field, values.isArray() ? values : null, "at least one value is required");
+        Field values = codes.at("values");
+        if (values.empty()) {
+            values.invalid("at least one value is required");
         }
-        atMost(values, MAX_EXIT_CODES, field, errors);
-        Set<Integer> seen = new HashSet<>();
+        values.maxItems(MAX_EXIT_CODES);
+        Set<Long> seen = new HashSet<>();
         boolean ordered = true;
-        for (int i = 0; i < values.size(); i++) {
-            int value = values.get(i).asInt(0);
-            if (operator.equals("In") && value == 0) {
-                errors.invalid(field + "[" + i + "]", value, "must not be 0 for the In operator");
+        long previous = Long.MIN_VALUE;
+        for (Field code : values.items()) {
+            if (codes.at("operator").text().equals("In") && code.number() == 0) {
+                code.invalidNumber("must not be 0 for the In operator");
             }
-            if (!seen.add(value)) {
-                errors.duplicate(field + "[" + i + "]", value);
+            if (!seen.add(code.number())) {
+                code.duplicate(code.number());
             }
-            ordered &= i == 0 || values.get(i - 1).asInt(0) <= value;
+            ordered &= previous <= code.number();
+            previous = code.number();
         }
         if (!ordered) {
-            errors.invalid(field, values, "must be ordered");
+            values.invalid("must be ordered");
         }
     }
 
-    private static void conditions(JsonNode conditions, String path, FieldErrors errors) {
-        atMost(conditions, MAX_CONDITIONS, path, errors);
-        for (int i = 0; i < conditions.size(); i++) {
-            String field = path + "[" + i + "]";
-            String type = conditions.get(i).path("type").asString("");
-            errors.invalid(field + ".type", type, NameRules.qualifiedName(type));
-            String status = conditions.get(i).path("status").asString("");
-            oneOf(STATUSES, status, field + ".status", errors);
-        }
-    }
-
-    private static void oneOf(List<String> allowed, String value, String path, FieldErrors errors) {
-        if (value.isEmpty()) {
+    /** Like {@link Field#oneOf}, but the error for a missing value lists the values too. */
+    private static void oneOf(Field field, List<String> allowed) {
+        if (field.empty()) {
             // Upstream prints the list as Go does: quoted, without commas.
-            errors.required(
-                    path,
+            field.required(
                     allowed.stream()
                             .map(GoQuote::of)
                             .collect(Collectors.joining(" ", "valid values: [", "]")));
-        } else if (!allowed.contains(value)) {
-            errors.notSupported(path, value, allowed);
-        }
-    }
-
-    private static void atMost(JsonNode list, int max, String path, FieldErrors errors) {
-        if (list.size() > max) {
-            errors.add(FieldError.tooMany(path, list.size(), max));
+        } else {
+            field.supported(allowed);
         }
     }
 
     /**
      * Checks the success policy of an indexed Job; a Job without completions is refused elsewhere.
      */
-    static void success(JsonNode spec, String path, FieldErrors errors) {
-        JsonNode rules = spec.path("successPolicy").path("rules");
-        if (rules.isEmpty()) {
-            errors.required(
-                    path + ".rules",
+    static void success(Field spec) {
+        Field rules = spec.at("successPolicy").at("rules");
+        if (rules.empty()) {
+            rules.required(
                     "at least one rules must be specified when the successPolicy is specified");
         }
-        atMost(rules, MAX_RULES, path + ".rules", errors);
-        for (int i = 0; i < rules.size(); i++) {
-            successRule(
-                    rules.get(i),
-                    spec.path("completions").asLong(0),
-                    path + ".rules[" + i + "]",
-                    errors);
-        }
+        rules.maxItems(MAX_RULES);
+        rules.items().forEach(rule -> successRule(rule, spec.at("completions").number()));
     }
 
-    private static void successRule(
-            JsonNode rule, long completions, String path, FieldErrors errors) {
-        JsonNode count = rule.path("succeededCount");
-        boolean counted = rule.hasNonNull("succeededCount");
-        boolean listed = rule.hasNonNull("succeededIndexes");
-        if (!counted && !listed) {
-            errors.required(
-                    path, "at least one of succeededCount or succeededIndexes must be specified");
+    private static void successRule(Field rule, long completions) {
+        Field count = rule.at("succeededCount");
+        Field indexes = rule.at("succeededIndexes");
+        if (!count.set() && !indexes.set()) {
+            rule.required("at least one of succeededCount or succeededIndexes must be specified");
         }
-        long total = listed ? indexes(rule, completions, path + ".succeededIndexes", errors) : 0;
-        if (!counted) {
-            return;
+        if (indexes.text().length() > MAX_INDEXES_BYTES) {
+            indexes.tooLong(MAX_INDEXES_BYTES);
         }
-        WorkloadStrategy.nonNegative(rule, path, "succeededCount", errors);
-        String most = "must be less than or equal to ";
-        if (count.asLong(0) > completions) {
-            errors.invalid(
-                    path + ".succeededCount",
+        long total = IndexList.validate(rule, "succeededIndexes", completions);
+        count.nonNegative();
+        JobRules.atMost(count, completions, " (the number of specified completions)");
+        if (indexes.set()) {
+            JobRules.atMost(
                     count,
-                    most + completions + " (the number of specified completions)");
+                    total,
+                    " (the number of indexes in the specified succeededIndexes field)");
         }
-        if (listed && count.asLong(0) > total) {
-            errors.invalid(
-                    path + ".succeededCount",
-                    count,
-                    most
-                            + total
-                            + " (the number of indexes in the specified succeededIndexes field)");
-        }
-    }
-
-    private static long indexes(JsonNode rule, long completions, String path, FieldErrors errors) {
-        String text = rule.path("succeededIndexes").asString("");
-        if (text.length() > MAX_INDEXES_BYTES) {
-            errors.add(FieldError.tooLong(path, MAX_INDEXES_BYTES));
-        }
-        IndexList list = IndexList.parse(text, completions);
-        if (list.complaint() != null) {
-            errors.invalid(path, text, "error parsing succeededIndexes: " + list.complaint());
-        }
-        return list.total();
     }
 }

@@ -1,16 +1,12 @@
 package io.jarnetes.apiserver.server.registry.batch;
 
 import io.jarnetes.apiserver.server.errors.FieldError;
-import io.jarnetes.apiserver.server.errors.FieldErrors;
-import io.jarnetes.apiserver.server.registry.apps.WorkloadStrategy;
 import io.jarnetes.apiserver.server.registry.core.pods.PodRules;
 import io.jarnetes.apiserver.server.registry.validation.DomainPaths;
 import io.jarnetes.apiserver.server.registry.validation.Field;
-import io.jarnetes.apiserver.server.registry.validation.InternalForm;
 import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -22,6 +18,15 @@ final class JobRules {
     private static final String INDEXED = "Indexed";
     private static final List<String> MODES = List.of("NonIndexed", INDEXED);
     private static final List<String> REPLACEMENTS = List.of("Failed", "TerminatingOrFailed");
+    private static final List<String> NUMBERS =
+            List.of(
+                    "parallelism",
+                    "completions",
+                    "activeDeadlineSeconds",
+                    "backoffLimit",
+                    "ttlSecondsAfterFinished",
+                    "backoffLimitPerIndex",
+                    "maxFailedIndexes");
 
     private static final int MAX_PARALLELISM_OF_INDEXED = 100_000;
     private static final int MAX_FAILED_INDEXES = 100_000;
@@ -35,41 +40,33 @@ final class JobRules {
         this.pods = pods;
     }
 
-    void validateSpec(JsonNode spec, String path, FieldErrors errors) {
-        numbers(spec, path, errors);
-        managedBy(spec, path, errors);
-        String mode = spec.path("completionMode").asString("");
-        boolean given = spec.hasNonNull("completionMode");
-        if (given && !MODES.contains(mode)) {
-            errors.notSupported(path + ".completionMode", mode, MODES);
+    void validateSpec(Field spec) {
+        NUMBERS.forEach(name -> spec.at(name).nonNegative());
+        Field perIndex = spec.at("backoffLimitPerIndex");
+        if (spec.at("maxFailedIndexes").set() && !perIndex.set()) {
+            perIndex.required("when maxFailedIndexes is specified");
         }
-        if (mode.equals(INDEXED)) {
-            indexed(spec, path, errors);
-        } else if (!given || mode.equals(MODES.getFirst())) {
-            for (String field : List.of("backoffLimitPerIndex", "maxFailedIndexes")) {
-                if (spec.hasNonNull(field)) {
-                    errors.invalid(
-                            path + "." + field,
-                            spec.path(field),
-                            "requires indexed completion mode");
-                }
+        spec.at("managedBy").whenSet(JobRules::managedBy);
+        Field mode = spec.at("completionMode");
+        mode.supported(MODES);
+        if (isIndexed(spec)) {
+            indexed(spec);
+        } else if (!mode.set() || mode.text().equals("NonIndexed")) {
+            for (Field field : List.of(perIndex, spec.at("maxFailedIndexes"))) {
+                field.whenSet(limit -> limit.invalid("requires indexed completion mode"));
             }
         }
-        policies(spec, path, mode, errors);
-        JsonNode template = spec.path("template");
-        pods.validateTemplate(template, path + ".template", errors);
-        restartPolicy(spec, template.path("spec").path("restartPolicy").asString(""), path, errors);
+        policies(spec);
+        pods.validateTemplate(spec.at("template"));
+        restartPolicy(spec);
     }
 
     /** Like {@link #validateSpec}, for templates of Jobs, whose selectors are always generated. */
-    void validateTemplate(JsonNode spec, String path, FieldErrors errors) {
-        validateSpec(spec, path, errors);
-        if (spec.hasNonNull("selector")) {
-            errors.invalid(
-                    path + ".selector", spec.path("selector"), "`selector` will be auto-generated");
-        }
-        if (spec.path("manualSelector").asBoolean(false)) {
-            errors.notSupported(path + ".manualSelector", true, List.of("nil", "false"));
+    void validateTemplate(Field spec) {
+        validateSpec(spec);
+        spec.at("selector").whenSet(given -> given.invalid("`selector` will be auto-generated"));
+        if (spec.at("manualSelector").flag()) {
+            spec.at("manualSelector").notSupported(true, List.of("nil", "false"));
         }
     }
 
@@ -77,35 +74,30 @@ final class JobRules {
      * Checks that an update changes only fields that can change. The completions of an indexed Job
      * can.
      */
-    void validateUpdate(JsonNode spec, JsonNode oldJob, String path, FieldErrors errors) {
+    void validateUpdate(Field spec, JsonNode oldJob) {
         JsonNode old = oldJob.path("spec");
-        validateSpec(spec, path, errors);
-        if (!spec.path("completionMode").asString("").equals(INDEXED)) {
-            immutable(spec, old, path, "completions", errors);
+        validateSpec(spec);
+        Field completions = spec.at("completions");
+        Field parallelism = spec.at("parallelism");
+        if (!isIndexed(spec)) {
+            immutable(spec, old, "completions");
         } else if (!same(spec, old, "completions")
-                && spec.path("completions").asLong(-1) != spec.path("parallelism").asLong(-1)) {
-            errors.invalid(
-                    path + ".completions",
-                    spec.path("completions"),
-                    "can only be modified in tandem with " + path + ".parallelism");
+                && completions.value().asLong(-1) != parallelism.value().asLong(-1)) {
+            completions.invalid(
+                    completions.value(),
+                    "can only be modified in tandem with " + parallelism.path());
         }
-        immutable(spec, old, path, "selector", errors);
+        immutable(spec, old, "selector");
         if (isIdle(oldJob)) {
-            idleTemplate(
-                    new Field(spec, path, errors).at("template").at("spec"),
-                    old.at("/template/spec"));
+            idleTemplate(spec.at("template").at("spec"), old.at("/template/spec"));
         } else {
-            immutable(spec, old, path, "template", errors);
+            immutable(spec, old, "template");
         }
-        for (String field :
-                List.of(
-                        "completionMode",
-                        "podFailurePolicy",
-                        "backoffLimitPerIndex",
-                        "managedBy",
-                        "successPolicy")) {
-            immutable(spec, old, path, field, errors);
-        }
+        immutable(spec, old, "completionMode");
+        immutable(spec, old, "podFailurePolicy");
+        immutable(spec, old, "backoffLimitPerIndex");
+        immutable(spec, old, "managedBy");
+        immutable(spec, old, "successPolicy");
     }
 
     /** Whether a Job is suspended, and its controller has no pods for it. */
@@ -134,139 +126,91 @@ final class JobRules {
         return copy;
     }
 
-    private static void immutable(
-            JsonNode spec, JsonNode old, String path, String field, FieldErrors errors) {
-        if (!same(spec, old, field)) {
-            errors.invalid(path + "." + field, printed(spec, field), "field is immutable");
-        }
-    }
-
-    private static @Nullable JsonNode printed(JsonNode spec, String field) {
-        if (!spec.hasNonNull(field)) {
-            return null;
-        }
-        return switch (field) {
-            case "successPolicy" -> InternalForm.of("SuccessPolicy", spec.path(field));
-            case "podFailurePolicy" -> InternalForm.of("PodFailurePolicy", spec.path(field));
-            case "template" -> InternalForm.of("PodTemplateSpec", spec.path(field));
-            default -> spec.get(field);
-        };
-    }
-
-    private static boolean same(JsonNode spec, JsonNode old, String field) {
-        return Semantic.equalIn("batch.v1.JobSpec", field, spec, old);
-    }
-
-    private static void numbers(JsonNode spec, String path, FieldErrors errors) {
-        for (String field :
-                List.of(
-                        "parallelism",
-                        "completions",
-                        "activeDeadlineSeconds",
-                        "backoffLimit",
-                        "ttlSecondsAfterFinished",
-                        "backoffLimitPerIndex",
-                        "maxFailedIndexes")) {
-            WorkloadStrategy.nonNegative(spec, path, field, errors);
-        }
-        if (spec.hasNonNull("maxFailedIndexes") && !spec.hasNonNull("backoffLimitPerIndex")) {
-            errors.required(path + ".backoffLimitPerIndex", "when maxFailedIndexes is specified");
-        }
-    }
-
-    private static void managedBy(JsonNode spec, String path, FieldErrors errors) {
-        if (!spec.hasNonNull("managedBy")) {
+    private static void immutable(Field spec, JsonNode old, String name) {
+        if (same(spec, old, name)) {
             return;
         }
-        String name = spec.path("managedBy").asString("");
-        String field = path + ".managedBy";
-        DomainPaths.check(field, name).forEach(errors::add);
-        if (name.length() > MAX_MANAGED_BY_BYTES) {
-            errors.add(FieldError.tooLong(field, MAX_MANAGED_BY_BYTES));
+        switch (name) {
+            case "successPolicy" -> spec.at(name).invalidAs("SuccessPolicy", Field.IMMUTABLE);
+            case "podFailurePolicy" -> spec.at(name).invalidAs("PodFailurePolicy", Field.IMMUTABLE);
+            case "template" -> spec.at(name).invalidAs("PodTemplateSpec", Field.IMMUTABLE);
+            default -> spec.at(name).invalid(Field.IMMUTABLE);
         }
     }
 
-    private static void indexed(JsonNode spec, String path, FieldErrors errors) {
-        long completions = spec.path("completions").asLong(-1);
-        long failed = spec.path("maxFailedIndexes").asLong(-1);
-        if (!spec.hasNonNull("completions")) {
-            errors.required(path + ".completions", "when completion mode is Indexed");
+    private static boolean same(Field spec, JsonNode old, String name) {
+        return Semantic.equalIn("batch.v1.JobSpec", name, spec.value(), old);
+    }
+
+    private static void managedBy(Field name) {
+        DomainPaths.validate(name);
+        if (name.text().length() > MAX_MANAGED_BY_BYTES) {
+            name.tooLong(MAX_MANAGED_BY_BYTES);
         }
-        atMost(
-                spec,
-                path,
-                "parallelism",
-                MAX_PARALLELISM_OF_INDEXED,
-                " when completion mode is Indexed",
-                errors);
-        if (spec.hasNonNull("completions") && failed > completions) {
-            errors.invalid(
-                    path + ".maxFailedIndexes",
-                    spec.path("maxFailedIndexes"),
-                    "must be less than or equal to completions");
+    }
+
+    static boolean isIndexed(Field spec) {
+        return spec.at("completionMode").text().equals(INDEXED);
+    }
+
+    private static void indexed(Field spec) {
+        Field completions = spec.at("completions");
+        Field parallelism = spec.at("parallelism");
+        Field failed = spec.at("maxFailedIndexes");
+        if (!completions.set()) {
+            completions.required("when completion mode is Indexed");
         }
-        atMost(spec, path, "maxFailedIndexes", MAX_FAILED_INDEXES, "", errors);
-        if (completions > MANY_COMPLETIONS && spec.hasNonNull("backoffLimitPerIndex")) {
-            if (!spec.hasNonNull("maxFailedIndexes")) {
-                errors.required(
-                        path + ".maxFailedIndexes",
-                        "must be specified when completions is above " + MANY_COMPLETIONS);
+        atMost(parallelism, MAX_PARALLELISM_OF_INDEXED, " when completion mode is Indexed");
+        if (completions.set() && failed.value().asLong(-1) > completions.number()) {
+            failed.invalid(failed.value(), "must be less than or equal to completions");
+        }
+        atMost(failed, MAX_FAILED_INDEXES, "");
+        if (completions.number() > MANY_COMPLETIONS && spec.at("backoffLimitPerIndex").set()) {
+            if (!failed.set()) {
+                failed.required("must be specified when completions is above " + MANY_COMPLETIONS);
             }
             String when =
                     " when completions are above "
                             + MANY_COMPLETIONS
                             + " and used with backoff limit per index";
-            atMost(spec, path, "parallelism", MAX_AT_MANY_COMPLETIONS, when, errors);
-            atMost(spec, path, "maxFailedIndexes", MAX_AT_MANY_COMPLETIONS, when, errors);
+            atMost(parallelism, MAX_AT_MANY_COMPLETIONS, when);
+            atMost(failed, MAX_AT_MANY_COMPLETIONS, when);
         }
     }
 
-    private static void atMost(
-            JsonNode spec, String path, String field, int max, String when, FieldErrors errors) {
-        JsonNode value = spec.path(field);
-        if (value.asLong(0) > max) {
-            errors.invalid(
-                    path + "." + field, value, "must be less than or equal to " + max + when);
+    static void atMost(Field number, long max, String why) {
+        if (number.set() && number.number() > max) {
+            number.invalid("must be less than or equal to " + max + why);
         }
     }
 
-    private static void policies(JsonNode spec, String path, String mode, FieldErrors errors) {
-        boolean failurePolicy = spec.hasNonNull("podFailurePolicy");
+    /** Reports an error that shows no value, not even null. */
+    static void invalidWithoutValue(Field field, String detail) {
+        field.errors().add(new FieldError(FieldError.Type.INVALID, field.path(), null, detail));
+    }
+
+    private static void policies(Field spec) {
+        boolean failurePolicy = spec.at("podFailurePolicy").set();
         if (failurePolicy) {
-            JobPolicies.failure(spec, path + ".podFailurePolicy", errors);
+            JobPolicies.failure(spec);
         }
-        if (spec.hasNonNull("successPolicy")) {
-            if (mode.equals(INDEXED)) {
-                JobPolicies.success(spec, path + ".successPolicy", errors);
-            } else {
-                errors.invalid(
-                        path + ".successPolicy",
-                        InternalForm.of("SuccessPolicy", spec.path("successPolicy")),
-                        "requires indexed completion mode");
-            }
+        Field success = spec.at("successPolicy");
+        if (success.set() && isIndexed(spec)) {
+            JobPolicies.success(spec);
+        } else if (success.set()) {
+            success.invalidAs("SuccessPolicy", "requires indexed completion mode");
         }
-        String replacement = spec.path("podReplacementPolicy").asString("");
-        List<String> allowed = failurePolicy ? REPLACEMENTS.subList(0, 1) : REPLACEMENTS;
-        if (spec.hasNonNull("podReplacementPolicy") && !allowed.contains(replacement)) {
-            errors.notSupported(path + ".podReplacementPolicy", replacement, allowed);
-        }
+        spec.at("podReplacementPolicy").supported(failurePolicy ? List.of("Failed") : REPLACEMENTS);
     }
 
-    private static void restartPolicy(
-            JsonNode spec, String policy, String path, FieldErrors errors) {
-        String field = path + ".template.spec.restartPolicy";
-        switch (policy) {
-            case "", "Always" -> errors.required(field, "valid values: \"OnFailure\", \"Never\"");
-            case "Never" -> {}
-            case "OnFailure" -> {
-                if (spec.hasNonNull("podFailurePolicy")) {
-                    errors.invalid(
-                            field,
-                            policy,
-                            "only \"Never\" is supported when podFailurePolicy is specified");
-                }
-            }
-            default -> errors.notSupported(field, policy, List.of("OnFailure", "Never"));
+    private static void restartPolicy(Field spec) {
+        Field policy = spec.at("template").at("spec").at("restartPolicy");
+        if (policy.empty() || policy.text().equals("Always")) {
+            policy.required("valid values: \"OnFailure\", \"Never\"");
+        } else if (policy.text().equals("OnFailure") && spec.at("podFailurePolicy").set()) {
+            policy.invalid("only \"Never\" is supported when podFailurePolicy is specified");
+        } else {
+            policy.supported(List.of("OnFailure", "Never"));
         }
     }
 }

@@ -1,14 +1,11 @@
 package io.jarnetes.apiserver.server.registry.batch;
 
-import io.jarnetes.apiserver.server.errors.FieldError;
-import io.jarnetes.apiserver.server.errors.FieldErrors;
-import io.jarnetes.apiserver.server.registry.apps.WorkloadStrategy;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.tree.Semantic;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The rules for a Job's status and its changes, in upstream's order. Most of them check only what
@@ -19,28 +16,25 @@ final class JobStatusRules {
     private static final List<String> COUNTERS =
             List.of("active", "succeeded", "failed", "ready", "terminating");
 
-    private final JsonNode spec;
-    private final JsonNode status;
+    private final Field spec;
+    private final Field status;
     private final JsonNode before;
-    private final FieldErrors errors;
     private final boolean finished;
     private final boolean finishedChanged;
     private final boolean completeChanged;
 
-    private JobStatusRules(ObjectNode job, ObjectNode old, FieldErrors errors) {
-        this.spec = job.path("spec");
-        this.status = job.path("status");
+    private JobStatusRules(Field job, JsonNode old) {
+        this.spec = job.at("spec");
+        this.status = job.at("status");
         this.before = old.path("status");
-        this.errors = errors;
         this.finished = is("Complete") || is("Failed");
         this.finishedChanged = finished != (was("Complete") || was("Failed"));
         this.completeChanged = is("Complete") != was("Complete");
     }
 
-    static void validate(ObjectNode job, ObjectNode old, FieldErrors errors) {
-        JobStatusRules rules = new JobStatusRules(job, old, errors);
-        COUNTERS.forEach(
-                counter -> WorkloadStrategy.nonNegative(rules.status, "status", counter, errors));
+    static void validate(Field job, JsonNode old) {
+        JobStatusRules rules = new JobStatusRules(job, old);
+        COUNTERS.forEach(counter -> rules.status.at(counter).nonNegative());
         rules.uncounted();
         rules.conditionsAndTimes();
         rules.ends();
@@ -53,14 +47,11 @@ final class JobStatusRules {
     private void uncounted() {
         Set<String> seen = new HashSet<>();
         for (String list : List.of("succeeded", "failed")) {
-            JsonNode uids = status.path("uncountedTerminatedPods").path(list);
-            for (int i = 0; i < uids.size(); i++) {
-                String path = "status.uncountedTerminatedPods." + list + "[" + i + "]";
-                String uid = uids.path(i).asString("");
-                if (uid.isEmpty()) {
-                    errors.invalid(path, uid, "must not be empty");
-                } else if (!seen.add(uid)) {
-                    errors.duplicate(path, uid);
+            for (Field uid : status.at("uncountedTerminatedPods").at(list).items()) {
+                if (uid.empty()) {
+                    uid.invalidText("must not be empty");
+                } else {
+                    uid.unique(seen);
                 }
             }
         }
@@ -74,27 +65,19 @@ final class JobStatusRules {
         if ((completeChanged || changed("FailureTarget")) && complete && is("FailureTarget")) {
             condition("cannot set Complete=True and FailureTarget=true conditions");
         }
-        JsonNode completion = status.path("completionTime");
-        boolean timed = status.hasNonNull("completionTime");
+        Field completion = status.at("completionTime");
         boolean timeChanged = differs("completionTime");
-        if ((completeChanged || timeChanged) && timed && !complete) {
-            errors.invalid(
-                    "status.completionTime",
-                    completion,
+        if ((completeChanged || timeChanged) && completion.set() && !complete) {
+            completion.invalid(
                     "cannot set completionTime when there is no Complete=True condition");
         }
-        if ((completeChanged || timeChanged) && !timed && complete) {
-            errors.required(
-                    "status.completionTime", "completionTime is required for Complete jobs");
+        if ((completeChanged || timeChanged) && !completion.set() && complete) {
+            completion.required("completionTime is required for Complete jobs");
         }
-        String start = status.path("startTime").asString("");
         // Both times have the same form and zone, so their texts have the same order.
-        if ((differs("startTime") || timeChanged)
-                && timed
-                && !start.isEmpty()
-                && completion.asString("").compareTo(start) < 0) {
-            errors.invalid(
-                    "status.completionTime", completion, "must be equal to or after `startTime`");
+        boolean early = completion.text().compareTo(status.at("startTime").text()) < 0;
+        if ((differs("startTime") || timeChanged) && completion.set() && early) {
+            completion.invalid("must be equal to or after `startTime`");
         }
     }
 
@@ -111,83 +94,64 @@ final class JobStatusRules {
                     "cannot set Complete=True condition without the SuccessCriteriaMet=true"
                             + " condition");
         }
-        long active = status.path("active").asLong(0);
-        if ((finishedChanged || differs("active")) && finished && active > 0) {
-            errors.invalid("status.active", active, "active>0 is invalid for finished job");
+        noneWhenFinished("active");
+        boolean never = spec.at("suspend").flag() && spec.at("completions").value().asInt(-1) == 0;
+        if (finishedAndChanged("startTime") && !never && !status.at("startTime").set()) {
+            status.at("startTime").required("startTime is required for finished job");
         }
-        boolean never =
-                spec.path("suspend").asBoolean(false) && spec.path("completions").asInt(-1) == 0;
-        if ((finishedChanged || differs("startTime"))
-                && !never
-                && finished
-                && !status.hasNonNull("startTime")) {
-            errors.required("status.startTime", "startTime is required for finished job");
+        Field uncounted = status.at("uncountedTerminatedPods");
+        if (finishedAndChanged("uncountedTerminatedPods")
+                && uncounted.at("failed").size() + uncounted.at("succeeded").size() > 0) {
+            uncounted.invalid("must be empty for finished job");
         }
-        JsonNode uncounted = status.path("uncountedTerminatedPods");
-        if ((finishedChanged || differs("uncountedTerminatedPods"))
-                && finished
-                && uncounted.path("failed").size() + uncounted.path("succeeded").size() > 0) {
-            errors.invalid(
-                    "status.uncountedTerminatedPods", uncounted, "must be empty for finished job");
+    }
+
+    /** Whether the Job is finished, and this update finishes it or changes the field. */
+    private boolean finishedAndChanged(String field) {
+        return finished && (finishedChanged || differs(field));
+    }
+
+    private void noneWhenFinished(String counter) {
+        if (finishedAndChanged(counter) && status.at(counter).number() > 0) {
+            status.at(counter).invalid(counter + ">0 is invalid for finished job");
         }
     }
 
     private void indexes() {
-        String completed = status.path("completedIndexes").asString("");
-        String failed = status.path("failedIndexes").asString("");
-        boolean limited = spec.hasNonNull("completions");
-        long completions = spec.path("completions").asLong(0);
-        boolean perIndex = spec.hasNonNull("backoffLimitPerIndex");
-        boolean anyFailed = status.hasNonNull("failedIndexes");
+        Field completed = status.at("completedIndexes");
+        Field failed = status.at("failedIndexes");
+        boolean limited = spec.at("completions").set();
+        long completions = spec.at("completions").number();
+        boolean perIndex = spec.at("backoffLimitPerIndex").set();
         boolean completedChanged = differs("completedIndexes");
         boolean failedChanged = differs("failedIndexes");
         if (completedChanged && limited) {
-            readable("completedIndexes", completed, completions);
+            IndexList.validate(status, "completedIndexes", completions);
         }
-        if (failedChanged && limited && perIndex && anyFailed) {
-            readable("failedIndexes", failed, completions);
+        if (failedChanged && limited && perIndex) {
+            IndexList.validate(status, "failedIndexes", completions);
         }
-        if (completedChanged && !completed.isEmpty() && !indexed()) {
-            errors.invalid(
-                    "status.completedIndexes",
-                    completed,
+        if (completedChanged && !completed.empty() && !JobRules.isIndexed(spec)) {
+            completed.invalid(
                     "cannot set non-empty completedIndexes when non-indexed completion mode");
         }
-        if (failedChanged && !perIndex && anyFailed) {
-            errors.invalid(
-                    "status.failedIndexes",
-                    failed,
-                    "cannot set non-null failedIndexes when backoffLimitPerIndex is null");
+        if (failedChanged && !perIndex && failed.set()) {
+            failed.invalid("cannot set non-null failedIndexes when backoffLimitPerIndex is null");
         }
-        if ((failedChanged || completedChanged) && limited && anyFailed) {
-            Long both = IndexList.firstShared(completed, failed, completions);
+        if ((failedChanged || completedChanged) && limited && failed.set()) {
+            Long both = IndexList.firstShared(completed.text(), failed.text(), completions);
             if (both != null) {
-                errors.invalid(
-                        "status.failedIndexes",
-                        failed,
-                        "failedIndexes and completedIndexes overlap at index: " + both);
+                failed.invalid("failedIndexes and completedIndexes overlap at index: " + both);
             }
         }
     }
 
-    private void readable(String field, String text, long completions) {
-        String complaint = IndexList.parse(text, completions).complaint();
-        if (complaint != null) {
-            errors.invalid("status." + field, text, "error parsing " + field + ": " + complaint);
-        }
-    }
-
     private void pods() {
-        long terminating = status.path("terminating").asLong(0);
-        if ((finishedChanged || differs("terminating")) && finished && terminating > 0) {
-            errors.invalid(
-                    "status.terminating", terminating, "terminating>0 is invalid for finished job");
-        }
-        long ready = status.path("ready").asLong(0);
-        if ((differs("ready") || differs("active"))
-                && status.hasNonNull("ready")
-                && ready > status.path("active").asLong(0)) {
-            errors.invalid("status.ready", ready, "cannot set more ready pods than active");
+        noneWhenFinished("terminating");
+        Field ready = status.at("ready");
+        boolean tooMany = ready.set() && ready.number() > status.at("active").number();
+        if ((differs("ready") || differs("active")) && tooMany) {
+            ready.invalid("cannot set more ready pods than active");
         }
     }
 
@@ -199,7 +163,7 @@ final class JobStatusRules {
         if (met && is("FailureTarget")) {
             condition("cannot set SuccessCriteriaMet=True and FailureTarget=true conditions");
         }
-        if (spec.hasNonNull("successPolicy") && !met && is("Complete")) {
+        if (spec.at("successPolicy").set() && !met && is("Complete")) {
             condition(
                     "cannot set Complete=True for Job with SuccessPolicy unless"
                             + " SuccessCriteriaMet=True");
@@ -214,27 +178,20 @@ final class JobStatusRules {
         }
         counted("failed");
         boolean scales =
-                indexed()
+                JobRules.isIndexed(spec)
                         && Semantic.equalScalars(
-                                spec.path("completions"), spec.path("parallelism"));
+                                spec.at("completions").value(), spec.at("parallelism").value());
         if (!scales) {
             counted("succeeded");
         }
-        if (status.hasNonNull("completionTime")
-                && before.hasNonNull("completionTime")
-                && differs("completionTime")) {
-            errors.invalid(
-                    "status.completionTime", status.path("completionTime"), "field is immutable");
+        Field completion = status.at("completionTime");
+        if (completion.set() && before.hasNonNull("completionTime") && differs("completionTime")) {
+            completion.invalid(Field.IMMUTABLE);
         }
-        boolean resumes = was("Suspended") && value(status, "Suspended").equals("False");
-        if (differs("startTime")
-                && !resumes
-                && before.hasNonNull("startTime")
-                && !spec.path("suspend").asBoolean(false)) {
-            errors.invalid(
-                    "status.startTime",
-                    status.get("startTime"),
-                    "field is immutable for unsuspended job once set");
+        boolean resumes = was("Suspended") && value(status.value(), "Suspended").equals("False");
+        boolean started = before.hasNonNull("startTime");
+        if (started && differs("startTime") && !resumes && !spec.at("suspend").flag()) {
+            status.at("startTime").invalid("field is immutable for unsuspended job once set");
         }
         boolean met = is("SuccessCriteriaMet");
         if (was("SuccessCriteriaMet") && !met) {
@@ -248,23 +205,18 @@ final class JobStatusRules {
     }
 
     private void counted(String counter) {
-        long now = status.path(counter).asLong(0);
-        if (now < before.path(counter).asLong(0)) {
-            errors.invalid("status." + counter, now, "cannot decrease the " + counter + " counter");
+        if (status.at(counter).number() < before.path(counter).asLong(0)) {
+            status.at(counter).invalidNumber("cannot decrease the " + counter + " counter");
         }
     }
 
-    /** Reports an error about all conditions together, which has no value. */
+    /** Reports an error about all conditions together. */
     private void condition(String detail) {
-        errors.add(new FieldError(FieldError.Type.INVALID, "status.conditions", null, detail));
-    }
-
-    private boolean indexed() {
-        return spec.path("completionMode").asString("").equals("Indexed");
+        JobRules.invalidWithoutValue(status.at("conditions"), detail);
     }
 
     private boolean is(String condition) {
-        return value(status, condition).equals("True");
+        return value(status.value(), condition).equals("True");
     }
 
     private boolean was(String condition) {
@@ -276,7 +228,7 @@ final class JobStatusRules {
     }
 
     private boolean differs(String field) {
-        return !Semantic.equalIn("batch.v1.JobStatus", field, status, before);
+        return !Semantic.equalIn("batch.v1.JobStatus", field, status.value(), before);
     }
 
     /** The status of a condition; empty if the Job doesn't have it. */

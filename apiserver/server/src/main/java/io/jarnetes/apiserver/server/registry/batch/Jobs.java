@@ -1,6 +1,5 @@
 package io.jarnetes.apiserver.server.registry.batch;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.DeleteOptions;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
@@ -21,7 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -77,81 +75,62 @@ public final class Jobs implements Strategy {
     }
 
     @Override
-    public void validate(Field whole) {
-        ObjectNode job = (ObjectNode) whole.value();
-        FieldErrors errors = whole.errors();
-        JsonNode spec = job.path("spec");
-        if (!spec.path("manualSelector").asBoolean(false) && spec.hasNonNull("selector")) {
-            generatedSelector(job, spec, errors);
+    public void validate(Field job) {
+        Field spec = job.at("spec");
+        Field selector = spec.at("selector");
+        Field labels = spec.at("template").at("metadata").at("labels");
+        if (!spec.at("manualSelector").flag() && selector.set()) {
+            generatedSelector(job.at("metadata"), selector, labels);
         }
-        rules.validateSpec(spec, "spec", errors);
-        if (!spec.hasNonNull("selector")) {
-            errors.required("spec.selector", "");
+        rules.validateSpec(spec);
+        if (!selector.set()) {
+            selector.required("");
         }
-        SelectorRules.validate(spec.path("selector"), "spec.selector", errors);
-        if (SelectorRules.isValid(spec.path("selector"))) {
-            SelectorRules.matchesTemplate(
-                    spec.path("selector"),
-                    spec.path("template").path("metadata").path("labels"),
-                    errors);
+        SelectorRules.validate(selector);
+        if (SelectorRules.isValid(selector.value())) {
+            SelectorRules.matchesTemplate(selector.value(), labels);
         }
-        hostnames(job, spec, errors);
+        if (JobRules.isIndexed(spec)) {
+            hostnames(job.at("metadata").at("name"), spec.at("completions").number());
+        }
     }
 
-    /**
-     * Checks host names: an indexed Job's pods are named after their indexes, the last of which is
-     * the longest.
-     */
-    private static void hostnames(ObjectNode job, JsonNode spec, FieldErrors errors) {
-        long completions = spec.path("completions").asLong(0);
-        if (!spec.path("completionMode").asString("").equals("Indexed") || completions <= 0) {
-            return;
-        }
-        String longest = Meta.name(job) + "-" + (completions - 1);
-        if (!NameRules.dns1123Label(longest).isEmpty()) {
-            errors.invalid(
-                    "metadata.name",
-                    Meta.name(job),
-                    "will not able to create pod with invalid DNS label: " + longest);
+    /** An indexed Job's pods are named after their indexes, the last of which is the longest. */
+    private static void hostnames(Field name, long completions) {
+        String longest = name.text() + "-" + (completions - 1);
+        if (completions > 0 && !NameRules.dns1123Label(longest).isEmpty()) {
+            name.invalidText("will not able to create pod with invalid DNS label: " + longest);
         }
     }
 
     /** Without {@code manualSelector}, a Job's pods can't pass for those of another Job. */
-    private static void generatedSelector(ObjectNode job, JsonNode spec, FieldErrors errors) {
-        Field labels = new Field(spec, "spec", errors).at("template").at("metadata").at("labels");
+    private static void generatedSelector(Field metadata, Field selector, Field labels) {
         Map<String, String> expected = new HashMap<>();
         for (String key : List.of("controller-uid", "job-name", CONTROLLER_UID, JOB_NAME)) {
-            String value = key.endsWith("uid") ? Meta.uid(job) : Meta.name(job);
+            String value = metadata.at(key.endsWith("uid") ? "uid" : "name").text();
             expected.put(key, value);
             Field label = labels.key(key);
             if (!label.set()) {
                 label.required("must be '" + value + "'");
             } else if (!label.text().equals(value)) {
-                errors.invalid(
-                        label.path(),
-                        InternalForm.sorted(labels.value()),
-                        "must be '" + value + "'");
+                label.invalid(InternalForm.sorted(labels.value()), "must be '" + value + "'");
             }
         }
-        JsonNode selector = spec.path("selector");
-        if (SelectorRules.isValid(selector) && !LabelSelector.of(selector).matches(expected)) {
-            errors.invalid("spec.selector", selector, "`selector` not auto-generated");
+        if (SelectorRules.isValid(selector.value())
+                && !LabelSelector.of(selector.value()).matches(expected)) {
+            selector.invalid("`selector` not auto-generated");
         }
     }
 
     @Override
-    public void validateUpdate(Field whole, ObjectNode old) {
-        ObjectNode job = (ObjectNode) whole.value();
-        FieldErrors errors = whole.errors();
-        validate(whole);
-        rules.validateUpdate(job.path("spec"), old, "spec", errors);
+    public void validateUpdate(Field job, ObjectNode old) {
+        validate(job);
+        rules.validateUpdate(job.at("spec"), old);
     }
 
     @Override
-    public void validateStatusUpdate(Field whole, ObjectNode old) {
-        ObjectNode job = (ObjectNode) whole.value();
-        FieldErrors errors = whole.errors();
-        JobStatusRules.validate(job, old, errors);
+    public void validateStatusUpdate(Field job, ObjectNode old) {
+        JobStatusRules.validate(job, old);
     }
 
     @Override
