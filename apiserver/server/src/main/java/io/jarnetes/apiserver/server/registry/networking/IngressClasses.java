@@ -1,6 +1,5 @@
 package io.jarnetes.apiserver.server.registry.networking;
 
-import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.declaration.Declaration;
 import io.jarnetes.apiserver.server.registry.generic.KindTraits.Generation;
@@ -27,26 +26,14 @@ public final class IngressClasses implements Strategy {
     public void validate(Field object) {
         Field controller = object.at("spec").at("controller");
         if (controller.text().length() > MAX_CONTROLLER) {
-            controller.errors().add(FieldError.tooLong(controller.path(), MAX_CONTROLLER));
+            controller.tooLong(MAX_CONTROLLER);
         }
-        prefixedPath(controller);
-        Field parameters = object.at("spec").at("parameters");
-        if (parameters.set()) {
-            parameters(parameters);
-        }
-    }
-
-    /** {@code example.com/some/path}. */
-    private static void prefixedPath(Field path) {
-        DomainPaths.check(path.path(), path.text()).forEach(path.errors()::add);
+        DomainPaths.validate(controller);
+        object.at("spec").at("parameters").whenSet(IngressClasses::parameters);
     }
 
     private static void parameters(Field parameters) {
-        if (parameters.at("apiGroup").set()) {
-            parameters.at("apiGroup").follows(NameRules::dns1123Subdomain);
-        }
-        parameters.at("kind").needed(text -> NameRules.pathSegment(text, false));
-        parameters.at("name").needed(text -> NameRules.pathSegment(text, false));
+        Ingresses.reference(parameters);
         Field scope = parameters.at("scope");
         Field namespace = parameters.at("namespace");
         switch (scope.text()) {
@@ -57,11 +44,7 @@ public final class IngressClasses implements Strategy {
                     namespace.follows(NameRules::dns1123Label);
                 }
             }
-            case "Cluster" -> {
-                if (namespace.set()) {
-                    namespace.forbidden("`parameters.scope` is set to 'Cluster'");
-                }
-            }
+            case "Cluster" -> namespace.forbiddenIfSet("`parameters.scope` is set to 'Cluster'");
             default -> scope.givenOneOf(List.of("Cluster", "Namespace"));
         }
     }

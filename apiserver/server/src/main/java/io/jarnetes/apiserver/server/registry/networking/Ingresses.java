@@ -1,6 +1,5 @@
 package io.jarnetes.apiserver.server.registry.networking;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.declaration.Declaration;
 import io.jarnetes.apiserver.server.registry.generic.KindTraits.Generation;
@@ -11,10 +10,9 @@ import io.jarnetes.kubemodel.syntax.IpAddress;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Ingresses. */
+/** Ingresses: routes from hosts and HTTP paths to Services. */
 public final class Ingresses implements Strategy {
 
     public static final Declaration KIND =
@@ -23,27 +21,34 @@ public final class Ingresses implements Strategy {
                     .generation(Generation.SPEC)
                     .strategy(_ -> new Ingresses());
 
+    private static final String CLASS = "kubernetes.io/ingress.class";
     private static final List<String> PATH_TYPES =
             List.of("Exact", "ImplementationSpecific", "Prefix");
     private static final List<String> NOT_IN_PATHS = List.of("//", "/./", "/../", "%2f", "%2F");
-    private static final String CLASS = "kubernetes.io/ingress.class";
     private static final List<String> NOT_AT_ENDS = List.of("/..", "/.");
 
+    private Ingresses() {}
+
     @Override
-    public void validate(Field whole) {
-        ObjectNode ingress = (ObjectNode) whole.value();
-        FieldErrors errors = whole.errors();
-        spec(ingress, errors);
-        String className = Meta.annotations(ingress).get(CLASS);
-        JsonNode spec = ingress.path("spec");
-        if (className != null
-                && spec.hasNonNull("ingressClassName")
-                && !className.equals(text(spec, "ingressClassName"))) {
-            errors.invalid(
-                    "annotations." + CLASS,
-                    className,
-                    "must match `ingressClassName` when both are specified");
+    public void validate(Field ingress) {
+        spec(ingress.at("spec"));
+        Field annotation = ingress.at("metadata").at("annotations").key(CLASS);
+        Field className = ingress.at("spec").at("ingressClassName");
+        if (annotation.set() && className.set() && !annotation.text().equals(className.text())) {
+            annotation
+                    .called("annotations." + CLASS)
+                    .invalid("must match `ingressClassName` when both are specified");
         }
+    }
+
+    @Override
+    public void validateUpdate(Field ingress, ObjectNode old) {
+        spec(ingress.at("spec"));
+    }
+
+    @Override
+    public void validateStatusUpdate(Field ingress, ObjectNode old) {
+        LoadBalancerStatus.validate(ingress.at("status").at("loadBalancer").at("ingress"), false);
     }
 
     @Override
@@ -59,170 +64,108 @@ public final class Ingresses implements Strategy {
 
     @Override
     public List<String> statusWarnings(ObjectNode ingress) {
-        return LoadBalancerStatus.warnings(ingress);
+        return Field.warnings(ingress, LoadBalancerStatus::warn);
     }
 
-    @Override
-    public void validateStatusUpdate(Field whole, ObjectNode old) {
-        ObjectNode ingress = (ObjectNode) whole.value();
-        FieldErrors errors = whole.errors();
-        LoadBalancerStatus.validate(
-                ingress.path("status").path("loadBalancer").path("ingress"),
-                "status.loadBalancer.ingress",
-                false,
-                errors);
+    private static void spec(Field spec) {
+        if (spec.at("rules").empty() && !spec.at("defaultBackend").set()) {
+            spec.invalid(null, "either `defaultBackend` or `rules` must be specified");
+        }
+        spec.at("defaultBackend").whenSet(Ingresses::backend);
+        spec.at("rules").items().forEach(Ingresses::rule);
+        for (Field tls : spec.at("tls").items()) {
+            tls.at("hosts").items().forEach(host -> host.follows(Ingresses::host));
+            tls.at("secretName").unlessEmpty(NameRules::dns1123Subdomain);
+        }
+        spec.at("ingressClassName").ifSet(NameRules::dns1123Subdomain);
     }
 
-    private static void spec(ObjectNode ingress, FieldErrors errors) {
-        JsonNode spec = ingress.path("spec");
-        boolean hasDefault = spec.hasNonNull("defaultBackend");
-        if (spec.path("rules").isEmpty() && !hasDefault) {
-            errors.invalid("spec", null, "either `defaultBackend` or `rules` must be specified");
-        }
-        if (hasDefault) {
-            backend(spec.path("defaultBackend"), "spec.defaultBackend", errors);
-        }
-        for (int i = 0; i < spec.path("rules").size(); i++) {
-            rule(spec.path("rules").path(i), "spec.rules[" + i + "]", errors);
-        }
-        for (int i = 0; i < spec.path("tls").size(); i++) {
-            tls(spec.path("tls").path(i), "spec.tls[" + i + "]", errors);
-        }
-        String className = text(spec, "ingressClassName");
-        if (spec.hasNonNull("ingressClassName")) {
-            errors.invalid(
-                    "spec.ingressClassName", className, NameRules.dns1123Subdomain(className));
-        }
+    private static List<String> host(String host) {
+        return host.contains("*")
+                ? NameRules.wildcardSubdomain(host)
+                : NameRules.dns1123Subdomain(host);
     }
 
-    @Override
-    public void validateUpdate(Field whole, ObjectNode old) {
-        ObjectNode ingress = (ObjectNode) whole.value();
-        FieldErrors errors = whole.errors();
-        spec(ingress, errors);
-    }
-
-    private static String text(JsonNode object, String field) {
-        return object.path(field).asString("");
-    }
-
-    private static void host(String host, String at, FieldErrors errors) {
-        errors.invalid(
-                at,
-                host,
-                host.contains("*")
-                        ? NameRules.wildcardSubdomain(host)
-                        : NameRules.dns1123Subdomain(host));
-    }
-
-    private static void tls(JsonNode tls, String at, FieldErrors errors) {
-        for (int i = 0; i < tls.path("hosts").size(); i++) {
-            host(tls.path("hosts").path(i).asString(""), at + ".hosts[" + i + "]", errors);
+    private static void rule(Field rule) {
+        Field host = rule.at("host");
+        if (IpAddress.sloppy(host.text()) != null) {
+            host.invalid("must be a DNS name, not an IP address");
         }
-        String secret = text(tls, "secretName");
-        if (!secret.isEmpty()) {
-            errors.invalid(at + ".secretName", secret, NameRules.dns1123Subdomain(secret));
+        host.unlessEmpty(Ingresses::host);
+        if (rule.at("http").set()) {
+            Field paths = rule.at("http").at("paths");
+            paths.needed();
+            paths.items().forEach(Ingresses::route);
         }
     }
 
-    private static void rule(JsonNode rule, String at, FieldErrors errors) {
-        String host = text(rule, "host");
-        if (!host.isEmpty()) {
-            if (IpAddress.sloppy(host) != null) {
-                errors.invalid(at + ".host", host, "must be a DNS name, not an IP address");
-            }
-            host(host, at + ".host", errors);
-        }
-        if (!rule.hasNonNull("http")) {
+    private static void route(Field route) {
+        Field type = route.at("pathType");
+        if (!type.set()) {
+            type.required("pathType must be specified");
             return;
         }
-        JsonNode paths = rule.path("http").path("paths");
-        if (paths.isEmpty()) {
-            errors.required(at + ".http.paths", "");
+        Field path = route.at("path");
+        switch (type.text()) {
+            case "Exact", "Prefix" -> strictPath(path);
+            case "ImplementationSpecific" -> path.unlessEmpty(Ingresses::absolute);
+            default -> type.supported(PATH_TYPES);
         }
-        for (int i = 0; i < paths.size(); i++) {
-            path(paths.path(i), at + ".http.paths[" + i + "]", errors);
-        }
+        backend(route.at("backend"));
     }
 
-    private static void path(JsonNode path, String at, FieldErrors errors) {
-        if (!path.hasNonNull("pathType")) {
-            errors.required(at + ".pathType", "pathType must be specified");
-            return;
-        }
-        String type = text(path, "pathType");
-        String text = text(path, "path");
-        switch (type) {
-            case "Exact", "Prefix" -> strictPath(text, at + ".path", errors);
-            case "ImplementationSpecific" -> {
-                if (!text.isEmpty() && !text.startsWith("/")) {
-                    errors.invalid(at + ".path", text, "must be an absolute path");
-                }
-            }
-            default -> errors.notSupported(at + ".pathType", type, PATH_TYPES);
-        }
-        backend(path.path("backend"), at + ".backend", errors);
+    private static List<String> absolute(String path) {
+        return path.startsWith("/") ? List.of() : List.of("must be an absolute path");
     }
 
-    private static void strictPath(String path, String at, FieldErrors errors) {
-        if (!path.startsWith("/")) {
-            errors.invalid(at, path, "must be an absolute path");
-        }
+    private static void strictPath(Field path) {
+        path.follows(Ingresses::absolute);
         for (String sequence : NOT_IN_PATHS) {
-            if (path.contains(sequence)) {
-                errors.invalid(at, path, "must not contain '" + sequence + "'");
+            if (path.text().contains(sequence)) {
+                path.invalid("must not contain '" + sequence + "'");
             }
         }
         for (String end : NOT_AT_ENDS) {
-            if (path.endsWith(end)) {
-                errors.invalid(at, path, "cannot end with '" + end + "'");
+            if (path.text().endsWith(end)) {
+                path.invalid("cannot end with '" + end + "'");
             }
         }
     }
 
-    private static void backend(JsonNode backend, String at, FieldErrors errors) {
-        boolean resource = backend.hasNonNull("resource");
-        boolean service = backend.hasNonNull("service");
+    private static void backend(Field backend) {
+        boolean resource = backend.at("resource").set();
+        boolean service = backend.at("service").set();
         if (resource && service) {
-            errors.invalid(at, "", "cannot set both resource and service backends");
+            backend.invalid("", "cannot set both resource and service backends");
         } else if (resource) {
-            JsonNode group = backend.path("resource").path("apiGroup");
-            if (group.isString()) {
-                errors.invalid(
-                        at + ".resource.apiGroup",
-                        group,
-                        NameRules.dns1123Subdomain(group.asString()));
-            }
-            for (String field : List.of("kind", "name")) {
-                new Field(backend, at, errors)
-                        .at("resource")
-                        .at(field)
-                        .needed(name -> NameRules.pathSegment(name, false));
-            }
+            reference(backend.at("resource"));
         } else if (service) {
-            service(backend.path("service"), at, errors);
+            serviceBackend(backend);
         } else {
-            errors.invalid(at, "", "resource or service backend is required");
+            backend.invalid("", "resource or service backend is required");
         }
     }
 
-    private static void service(JsonNode service, String at, FieldErrors errors) {
-        String name = text(service, "name");
-        if (name.isEmpty()) {
-            errors.required(at + ".service.name", "");
+    /** Checks a reference to an object of any kind. */
+    static void reference(Field reference) {
+        reference.at("apiGroup").ifSet(NameRules::dns1123Subdomain);
+        reference.at("kind").needed(text -> NameRules.pathSegment(text, false));
+        reference.at("name").needed(text -> NameRules.pathSegment(text, false));
+    }
+
+    private static void serviceBackend(Field backend) {
+        Field service = backend.at("service");
+        service.at("name").needed(NameRules::dns1123Label);
+        Field name = service.at("port").at("name");
+        Field number = service.at("port").at("number");
+        if (!name.empty() && number.number() != 0) {
+            backend.invalid("", "cannot set both port name & port number");
+        } else if (!name.empty()) {
+            name.follows(NameRules::portName);
+        } else if (number.number() != 0) {
+            number.port();
         } else {
-            errors.invalid(at + ".service.name", name, NameRules.dns1123Label(name));
-        }
-        String port = text(service.path("port"), "name");
-        long number = service.path("port").path("number").asLong(0);
-        if (!port.isEmpty() && number != 0) {
-            errors.invalid(at, "", "cannot set both port name & port number");
-        } else if (!port.isEmpty()) {
-            errors.invalid(at + ".service.port.name", port, NameRules.portName(port));
-        } else if (number != 0) {
-            errors.invalid(at + ".service.port.number", number, NameRules.portNumber(number));
-        } else {
-            errors.required(at, "port name or number is required");
+            backend.required("port name or number is required");
         }
     }
 }

@@ -27,9 +27,7 @@ public final class IpAddresses implements Strategy {
             parent.required("");
             return;
         }
-        if (!parent.at("group").empty()) {
-            parent.at("group").follows(NameRules::dns1123Subdomain);
-        }
+        parent.at("group").unlessEmpty(NameRules::dns1123Subdomain);
         parent.at("resource").needed(text -> NameRules.pathSegment(text, false));
         parent.at("name").needed(text -> NameRules.pathSegment(text, false));
         parent.at("namespace").follows(text -> NameRules.pathSegment(text, false));

@@ -1,6 +1,5 @@
 package io.jarnetes.apiserver.server.registry.networking;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.declaration.Declaration;
 import io.jarnetes.apiserver.server.registry.generic.KindTraits.Generation;
@@ -10,13 +9,11 @@ import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
 import io.jarnetes.kubemodel.syntax.AddressRange;
 import io.jarnetes.kubemodel.syntax.NameRules;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** NetworkPolicies. */
+/** NetworkPolicies: the peers and ports that may reach some Pods, or that those may reach. */
 public final class NetworkPolicies implements Strategy {
 
     public static final Declaration KIND =
@@ -27,127 +24,86 @@ public final class NetworkPolicies implements Strategy {
     private static final List<String> PROTOCOLS = List.of("TCP", "UDP", "SCTP");
     private static final List<String> TYPES = List.of("Ingress", "Egress");
 
+    private NetworkPolicies() {}
+
     @Override
-    public void validate(Field whole) {
-        ObjectNode policy = (ObjectNode) whole.value();
-        FieldErrors errors = whole.errors();
-        JsonNode spec = policy.path("spec");
-        SelectorRules.validate(spec.path("podSelector"), "spec.podSelector", errors);
-        rules(spec.path("ingress"), "from", "spec.ingress", errors);
-        rules(spec.path("egress"), "to", "spec.egress", errors);
-        JsonNode types = spec.path("policyTypes");
+    public void validate(Field policy) {
+        Field spec = policy.at("spec");
+        SelectorRules.validate(spec.at("podSelector"));
+        spec.at("ingress").items().forEach(rule -> rule(rule, "from"));
+        spec.at("egress").items().forEach(rule -> rule(rule, "to"));
+        Field types = spec.at("policyTypes");
         if (types.size() > TYPES.size()) {
-            errors.invalid("spec.policyTypes", types, "may not specify more than two policyTypes");
+            types.invalid("may not specify more than two policyTypes");
+        } else {
+            types.items().forEach(type -> type.is(TYPES));
+        }
+    }
+
+    private static void rule(Field rule, String peers) {
+        rule.at("ports").items().forEach(NetworkPolicies::port);
+        rule.at(peers).items().forEach(NetworkPolicies::peer);
+    }
+
+    private static void port(Field range) {
+        range.at("protocol").supported(PROTOCOLS);
+        Field port = range.at("port");
+        Field end = range.at("endPort");
+        if (port.value().isNumber()) {
+            port.port();
+            if (end.set() && end.number() < port.number()) {
+                end.invalid(port.value(), "must be greater than or equal to `port`");
+            }
+            end.whenSet(Field::port);
+        } else {
+            String why = port.set() ? "non-numeric" : "not specified";
+            end.whenSet(_ -> end.invalid("may not be specified when `port` is " + why));
+            port.ifSet(NameRules::portName);
+        }
+    }
+
+    private static void peer(Field peer) {
+        List<String> selectors = peer.setAmong(List.of("podSelector", "namespaceSelector"));
+        selectors.forEach(name -> SelectorRules.validate(peer.at(name)));
+        Field block = peer.at("ipBlock");
+        block.whenSet(NetworkPolicies::block);
+        if (selectors.isEmpty() && !block.set()) {
+            peer.required("must specify a peer");
+        } else if (!selectors.isEmpty() && block.set()) {
+            peer.forbidden("may not specify both ipBlock and another peer");
+        }
+    }
+
+    private static void block(Field block) {
+        Field cidr = block.at("cidr");
+        cidr.needed(AddressRules::cidr);
+        if (!AddressRules.cidr(cidr.text()).isEmpty()) {
             return;
         }
-        for (int i = 0; i < types.size(); i++) {
-            String type = types.path(i).asString("");
-            if (!TYPES.contains(type)) {
-                errors.notSupported("spec.policyTypes[" + i + "]", type, TYPES);
+        for (Field except : block.at("except").items()) {
+            except.follows(AddressRules::cidr);
+            if (AddressRules.cidr(except.text()).isEmpty()
+                    && !AddressRange.parse(cidr.text())
+                            .strictlyContains(AddressRange.parse(except.text()))) {
+                except.invalid("must be a strict subset of `cidr`");
             }
         }
     }
 
     @Override
     public List<String> warnings(ObjectNode policy, @Nullable ObjectNode old) {
-        List<String> warnings = new ArrayList<>();
-        networks(policy.path("spec").path("ingress"), "from", "spec.ingress", warnings);
-        networks(policy.path("spec").path("egress"), "to", "spec.egress", warnings);
-        return warnings;
+        return Field.warnings(policy, NetworkPolicies::warn);
     }
 
-    private static void networks(JsonNode rules, String peers, String path, List<String> warnings) {
-        for (int i = 0; i < rules.size(); i++) {
-            for (int j = 0; j < rules.path(i).path(peers).size(); j++) {
-                JsonNode block = rules.path(i).path(peers).path(j).path("ipBlock");
-                String at = path + "[" + i + "]." + peers + "[" + j + "].ipBlock.";
-                String cidr = block.path("cidr").asString("");
-                warnings.addAll(AddressWarnings.cidr(at + "cidr", cidr));
-                AddressWarnings.cidrs(block.path("except"), at + "except", warnings);
-            }
-        }
+    private static void warn(Field policy) {
+        policy.at("spec").at("ingress").items().forEach(rule -> warnOfBlocks(rule.at("from")));
+        policy.at("spec").at("egress").items().forEach(rule -> warnOfBlocks(rule.at("to")));
     }
 
-    private static void rules(JsonNode rules, String peers, String path, FieldErrors errors) {
-        for (int i = 0; i < rules.size(); i++) {
-            String at = path + "[" + i + "]";
-            JsonNode ports = rules.path(i).path("ports");
-            for (int j = 0; j < ports.size(); j++) {
-                port(ports.path(j), at + ".ports[" + j + "]", errors);
-            }
-            JsonNode list = rules.path(i).path(peers);
-            for (int j = 0; j < list.size(); j++) {
-                peer(list.path(j), at + "." + peers + "[" + j + "]", errors);
-            }
-        }
-    }
-
-    private static void port(JsonNode port, String at, FieldErrors errors) {
-        String protocol = port.path("protocol").asString("");
-        if (port.hasNonNull("protocol") && !PROTOCOLS.contains(protocol)) {
-            errors.notSupported(at + ".protocol", protocol, PROTOCOLS);
-        }
-        JsonNode number = port.path("port");
-        JsonNode end = port.path("endPort");
-        boolean range = end.isNumber();
-        if (number.isNumber()) {
-            errors.invalid(at + ".port", number, NameRules.portNumber(number.asLong()));
-            if (range && end.asLong() < number.asLong()) {
-                errors.invalid(at + ".endPort", number, "must be greater than or equal to `port`");
-            }
-            if (range) {
-                errors.invalid(at + ".endPort", end, NameRules.portNumber(end.asLong()));
-            }
-        } else if (number.isString()) {
-            if (range) {
-                errors.invalid(
-                        at + ".endPort", end, "may not be specified when `port` is non-numeric");
-            }
-            errors.invalid(at + ".port", number, NameRules.portName(number.asString()));
-        } else if (range) {
-            errors.invalid(
-                    at + ".endPort", end, "may not be specified when `port` is not specified");
-        }
-    }
-
-    private static void peer(JsonNode peer, String at, FieldErrors errors) {
-        int peers = 0;
-        for (String selector : List.of("podSelector", "namespaceSelector")) {
-            if (peer.hasNonNull(selector)) {
-                peers++;
-                SelectorRules.validate(peer.path(selector), at + "." + selector, errors);
-            }
-        }
-        boolean block = peer.hasNonNull("ipBlock");
-        if (block) {
-            peers++;
-            block(peer.path("ipBlock"), at + ".ipBlock", errors);
-        }
-        if (peers == 0) {
-            errors.required(at, "must specify a peer");
-        } else if (peers > 1 && block) {
-            errors.forbidden(at, "may not specify both ipBlock and another peer");
-        }
-    }
-
-    private static void block(JsonNode block, String at, FieldErrors errors) {
-        String cidr = block.path("cidr").asString("");
-        if (cidr.isEmpty()) {
-            errors.required(at + ".cidr", "");
-            return;
-        }
-        List<String> complaints = AddressRules.cidr(cidr);
-        errors.invalid(at + ".cidr", cidr, complaints);
-        JsonNode excepts = block.path("except");
-        for (int i = 0; complaints.isEmpty() && i < excepts.size(); i++) {
-            String except = excepts.path(i).asString("");
-            List<String> wrong = AddressRules.cidr(except);
-            errors.invalid(at + ".except[" + i + "]", except, wrong);
-            if (wrong.isEmpty()
-                    && !AddressRange.parse(cidr).strictlyContains(AddressRange.parse(except))) {
-                errors.invalid(
-                        at + ".except[" + i + "]", except, "must be a strict subset of `cidr`");
-            }
+    private static void warnOfBlocks(Field peers) {
+        for (Field peer : peers.items()) {
+            AddressWarnings.cidr(peer.at("ipBlock").at("cidr"));
+            peer.at("ipBlock").at("except").items().forEach(AddressWarnings::cidr);
         }
     }
 }

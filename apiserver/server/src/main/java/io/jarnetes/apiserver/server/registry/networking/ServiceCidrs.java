@@ -4,7 +4,7 @@ import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.declaration.Declaration;
 import io.jarnetes.apiserver.server.registry.validation.AddressRules;
 import io.jarnetes.apiserver.server.registry.validation.Field;
-import io.jarnetes.apiserver.server.registry.validation.InternalForm;
+import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -25,19 +25,14 @@ public final class ServiceCidrs implements Strategy {
             ranges.required("at least one CIDR required");
             return;
         }
-        if (ranges.value().size() > 2) {
-            ranges.errors()
-                    .invalid(
-                            ranges.path(),
-                            InternalForm.of("ServiceCIDRSpec", object.at("spec").value()),
-                            "may only hold up to 2 values");
+        if (ranges.size() > 2) {
+            ranges.holding(object.at("spec").value())
+                    .invalidAs("ServiceCIDRSpec", "may only hold up to 2 values");
             return;
         }
         ranges.items().forEach(range -> range.follows(AddressRules::canonicalCidr));
-        if (ranges.value().size() == 2
-                && ranges.items().stream().allMatch(each -> AddressRules.isCidr(each.text()))
-                && ranges.items().getFirst().text().contains(":")
-                        == ranges.items().getLast().text().contains(":")) {
+        List<String> texts = ranges.texts();
+        if (texts.stream().allMatch(AddressRules::isCidr) && !AddressRules.onePerFamily(texts)) {
             ranges.invalid(
                     "may specify no more than one IP for each IP family, i.e 192.168.0.0/24 and"
                             + " 2001:db8::/64");
@@ -48,14 +43,14 @@ public final class ServiceCidrs implements Strategy {
     public void validateUpdate(Field object, ObjectNode old) {
         Field ranges = object.at("spec").at("cidrs");
         JsonNode before = old.path("spec").path("cidrs");
-        int size = ranges.value().size();
+        int size = ranges.size();
         boolean grows = before.size() == 1 && size == 2;
         if (size != before.size() && !grows) {
             ranges.invalid(Field.IMMUTABLE);
             return;
         }
         for (int i = 0; i < before.size(); i++) {
-            ranges.items().get(i).unchanged(before.path(i));
+            ranges.item(i).unchanged(before.path(i));
         }
         if (grows) {
             validate(object);
