@@ -4,6 +4,7 @@ import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
 import io.jarnetes.apiserver.server.registry.DeleteOptions;
 import io.jarnetes.apiserver.server.registry.ListOptions;
+import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Store;
 import io.jarnetes.apiserver.server.storage.StoredObject;
@@ -15,7 +16,6 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
@@ -42,24 +42,21 @@ public final class ClusterIps {
     private static final int STATIC_SHARE = 16;
 
     private final List<AddressRange> ranges;
-    private final Supplier<Store> addresses;
-    private final Supplier<Store> cidrs;
+    private final Registry registry;
     private final RandomGenerator random;
 
     /**
      * @param ranges {@code --service-cluster-ip-range}; the first one's family is the primary
-     * @param addresses the store of IPAddress objects
-     * @param cidrs the store of ServiceCIDR objects
+     * @param registry may still be empty
      */
-    public ClusterIps(
-            List<AddressRange> ranges,
-            Supplier<Store> addresses,
-            Supplier<Store> cidrs,
-            RandomGenerator random) {
-        this.cidrs = cidrs;
+    ClusterIps(List<AddressRange> ranges, Registry registry, RandomGenerator random) {
         this.ranges = List.copyOf(ranges);
-        this.addresses = addresses;
+        this.registry = registry;
         this.random = random;
+    }
+
+    private Store addresses() {
+        return registry.store("networking.k8s.io", "ipaddresses");
     }
 
     String primaryFamily() {
@@ -101,7 +98,8 @@ public final class ClusterIps {
     private List<AddressRange> usable(ListOptions options) {
         List<AddressRange> found = new ArrayList<>();
         boolean hasDefault = false;
-        for (StoredObject each : cidrs.get().list(RequestContext.internal(""), options).items()) {
+        Store cidrs = registry.store("networking.k8s.io", "servicecidrs");
+        for (StoredObject each : cidrs.list(RequestContext.internal(""), options).items()) {
             ObjectNode cidr = each.tree();
             boolean isDefault = Meta.name(cidr).equals("kubernetes");
             hasDefault |= isDefault;
@@ -171,7 +169,7 @@ public final class ClusterIps {
     }
 
     private Set<String> taken() {
-        return addresses.get().list(RequestContext.internal(""), ListOptions.ALL).items().stream()
+        return addresses().list(RequestContext.internal(""), ListOptions.ALL).items().stream()
                 .map(each -> each.key().substring(each.key().lastIndexOf('/') + 1))
                 .collect(Collectors.toSet());
     }
@@ -200,7 +198,7 @@ public final class ClusterIps {
         parent.put("namespace", Meta.namespace(service));
         parent.put("name", Meta.name(service));
         try {
-            addresses.get().create(RequestContext.internal(""), "", object, AdmissionHook.NONE);
+            addresses().create(RequestContext.internal(""), "", object, AdmissionHook.NONE);
             return true;
         } catch (ApiException e) {
             if (e.is("AlreadyExists")) {
@@ -216,14 +214,9 @@ public final class ClusterIps {
     }
 
     void release(String address, DeleteOptions options) {
+        RequestContext context = RequestContext.internal("");
         try {
-            addresses
-                    .get()
-                    .delete(
-                            RequestContext.internal(""),
-                            name(address),
-                            options,
-                            AdmissionHook.NONE);
+            addresses().delete(context, name(address), options, AdmissionHook.NONE);
         } catch (ApiException e) {
             if (!e.is("NotFound") && !e.is("Conflict")) {
                 throw e;

@@ -1,6 +1,5 @@
 package io.jarnetes.apiserver.server.registry.core.services;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.validation.AddressRules;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.kubemodel.Trees;
@@ -30,11 +29,12 @@ final class IpFamilies {
     private final ClusterIps cluster;
 
     /**
+     * @param spec is completed in place
      * @param old the stored spec; empty for a new Service
      */
-    IpFamilies(ObjectNode spec, JsonNode old, ClusterIps cluster, FieldErrors errors) {
-        this.spec = spec;
-        this.field = new Field(spec, "spec", errors);
+    IpFamilies(Field spec, JsonNode old, ClusterIps cluster) {
+        this.spec = (ObjectNode) spec.value();
+        this.field = spec;
         this.old = old;
         this.cluster = cluster;
     }
@@ -72,13 +72,9 @@ final class IpFamilies {
         return Trees.text(spec, POLICY).equals(SINGLE);
     }
 
-    private static String family(String ip) {
-        return AddressRules.isV6(ip) ? "IPv6" : "IPv4";
-    }
-
     private void formats() {
         Field ips = field.at("clusterIPs");
-        List<String> all = Trees.texts(ips.value());
+        List<String> all = ips.texts();
         String first = Services.clusterIp(spec);
         if (!all.isEmpty() && (first.isEmpty() || !first.equals(all.getFirst()))) {
             ips.invalid(
@@ -106,17 +102,17 @@ final class IpFamilies {
     }
 
     private void matchFamilies(Field ips, List<String> all) {
-        if (all.size() > 1 && all.stream().map(IpFamilies::family).distinct().count() == 1) {
+        if (all.size() > 1 && all.stream().map(ClusterIps::family).distinct().count() == 1) {
             ips.invalid("may specify no more than one IP for each IP family");
         }
-        int i = 0;
-        for (Field ip : ips.items()) {
-            String wanted = spec.path("ipFamilies").path(i).asString("");
-            if (FAMILIES.contains(wanted) && !wanted.equals(family(ip.text()))) {
-                ip.invalid(
-                        "expected an " + wanted + " value as indicated by `ipFamilies[" + i + "]`");
+        for (int i = 0; i < all.size(); i++) {
+            String wanted = field.at("ipFamilies").item(i).text();
+            if (FAMILIES.contains(wanted) && !wanted.equals(ClusterIps.family(all.get(i)))) {
+                ips.item(i)
+                        .invalid(
+                                "expected an %s value as indicated by `ipFamilies[%s]`"
+                                        .formatted(wanted, i));
             }
-            i++;
         }
     }
 
@@ -124,15 +120,13 @@ final class IpFamilies {
     private void counts() {
         count("clusterIPs", "cluster IP", "cluster IPs");
         count("ipFamilies", "IP family", "IP families");
-        List<Field> ips = headless(spec) ? List.of() : field.at("clusterIPs").items();
-        for (int i = spec.path("ipFamilies").size(); i < ips.size(); i++) {
-            String family = family(ips.get(i).text());
+        Field ips = field.at("clusterIPs");
+        for (int i = spec.path("ipFamilies").size(); !headless(spec) && i < ips.size(); i++) {
+            String family = ClusterIps.family(ips.item(i).text());
             if (cluster.hasFamily(family)) {
                 Trees.children(spec, "ipFamilies").add(family);
             } else {
-                field.at("clusterIPs")
-                        .called(ips.get(i).path())
-                        .invalid(family + " is not configured on this cluster");
+                ips.item(i).invalid(ips.value(), family + " is not configured on this cluster");
             }
         }
     }
@@ -187,9 +181,10 @@ final class IpFamilies {
     }
 
     private static void unchanged(Field list, JsonNode old) {
-        for (int i = 0; i < Math.min(list.value().size(), old.size()); i++) {
-            if (!list.value().get(i).equals(old.get(i))) {
-                list.called(list.path() + "[" + i + "]").invalid("may not change once set");
+        for (int i = 0; i < Math.min(list.size(), old.size()); i++) {
+            if (!list.item(i).value().equals(old.get(i))) {
+                // Upstream shows the whole list.
+                list.item(i).invalid(list.value(), "may not change once set");
             }
         }
     }

@@ -1,7 +1,8 @@
 package io.jarnetes.apiserver.server.registry.core.services;
 
 import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.registry.validation.Field;
+import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,15 +24,15 @@ final class PortAllocation {
     private final NodePorts ports;
     private final boolean dryRun;
     private final ServiceReservation reservation;
-    private final FieldErrors errors;
+    private final Field specPorts;
     private final List<Integer> taken = new ArrayList<>();
 
     PortAllocation(
-            NodePorts ports, boolean dryRun, ServiceReservation reservation, FieldErrors errors) {
+            NodePorts ports, boolean dryRun, ServiceReservation reservation, Field specPorts) {
         this.ports = ports;
         this.dryRun = dryRun;
         this.reservation = reservation;
-        this.errors = errors;
+        this.specPorts = specPorts;
     }
 
     /**
@@ -98,15 +99,10 @@ final class PortAllocation {
 
     /** The ports that need a node port, or ask for one. */
     private static List<ObjectNode> wanting(ObjectNode spec) {
-        List<ObjectNode> wanting = new ArrayList<>();
         boolean all = ServiceFields.needsNodePorts(spec);
-        for (JsonNode each : spec.path("ports")) {
-            boolean asks = ServiceFields.external(spec) && nodePort(each) != 0;
-            if (each instanceof ObjectNode port && (all || asks)) {
-                wanting.add(port);
-            }
-        }
-        return wanting;
+        return Trees.objects(spec, "ports").stream()
+                .filter(port -> all || (ServiceFields.external(spec) && nodePort(port) != 0))
+                .toList();
     }
 
     private static int nodePort(JsonNode port) {
@@ -134,11 +130,11 @@ final class PortAllocation {
         if (asked == 0) {
             throw ApiException.internalError("failed to allocate a nodePort: " + e.getMessage());
         }
-        int index = 0;
-        while (spec.path("ports").path(index) != port) {
-            index++;
+        for (Field each : specPorts.items()) {
+            if (each.value() == port) {
+                each.at("nodePort").invalid(asked, String.valueOf(e.getMessage()));
+            }
         }
-        errors.invalid("spec.ports[" + index + "].nodePort", asked, String.valueOf(e.getMessage()));
     }
 
     /**
@@ -146,7 +142,6 @@ final class PortAllocation {
      * with externalTrafficPolicy Local need it.
      */
     private void healthPort(ObjectNode spec, Set<Integer> had) {
-
         int asked = spec.path("healthCheckNodePort").asInt(0);
         if (!ServiceFields.healthChecked(spec)) {
             if (had.contains(asked)) {

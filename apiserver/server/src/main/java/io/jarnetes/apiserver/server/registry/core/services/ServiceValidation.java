@@ -1,9 +1,7 @@
 package io.jarnetes.apiserver.server.registry.core.services;
 
-import static io.jarnetes.apiserver.server.registry.core.services.Services.clusterIp;
 import static io.jarnetes.apiserver.server.registry.core.services.Services.type;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.validation.AddressRules;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.LoadBalancerStatus;
@@ -22,116 +20,110 @@ final class ServiceValidation {
     private static final List<String> TYPES =
             List.of("ClusterIP", "ExternalName", "LoadBalancer", "NodePort");
     private static final List<String> PROTOCOLS = List.of("SCTP", "TCP", "UDP");
+    private static final List<String> TRAFFIC_POLICIES = List.of("Cluster", "Local");
+    private static final List<String> DISTRIBUTIONS =
+            List.of("PreferClose", "PreferSameZone", "PreferSameNode");
+    private static final String ONLY_BALANCERS = "may only be used when `type` is 'LoadBalancer'";
+    private static final int MAX_AFFINITY_SECONDS = 86_400;
 
     private ServiceValidation() {}
 
-    static void validate(ObjectNode service, FieldErrors errors) {
-        JsonNode spec = service.path("spec");
-        String type = type(spec);
-        Field whole = Field.of(service, errors);
-        ServiceExtras.topology(whole.at("metadata").at("annotations"));
-        boolean headless = clusterIp(spec).equals("None");
-        if (spec.path("ports").isEmpty() && !headless && !type.equals("ExternalName")) {
-            errors.required("spec.ports", "");
-        }
+    static void validate(Field service) {
+        Field spec = service.at("spec");
+        String type = type(spec.value());
+        topology(service.at("metadata").at("annotations"));
         if (type.equals("ExternalName")) {
-            externalName(spec, errors);
-        } else if (headless && ServiceFields.external(spec)) {
-            errors.invalid(
-                    "spec.clusterIPs[0]",
-                    "None",
-                    "may not be set to 'None' for " + type + " services");
+            externalName(spec);
+        } else if (!spec.at("clusterIP").text().equals("None")) {
+            spec.at("ports").needed();
+        } else if (ServiceFields.external(spec.value())) {
+            Field first = spec.at("clusterIPs").item(0);
+            first.invalid("None", "may not be set to 'None' for " + type + " services");
         }
-        ports(spec, errors);
-        String affinity = spec.path("sessionAffinity").asString("");
-        if (affinity.isEmpty()) {
-            errors.required("spec.sessionAffinity", "");
-        } else if (!affinity.equals("None") && !affinity.equals("ClientIP")) {
-            errors.notSupported("spec.sessionAffinity", affinity, List.of("ClientIP", "None"));
-        }
-        ServiceExtras.affinity(spec, errors);
-        MetaValidation.labels(Trees.map(spec.path("selector")), "spec.selector", errors);
-        whole.at("spec").at("externalIPs").items().forEach(ServiceValidation::externalIp);
-        if (!TYPES.contains(type)) {
-            errors.notSupported("spec.type", type, TYPES);
-        }
-        if (type.equals("ClusterIP")) {
-            noNodePorts(spec, errors);
-        }
-        sourceRanges(whole, type);
-        ServiceExtras.balancer(spec, type, errors);
-        traffic(spec, type, errors);
-        ServiceExtras.traffic(spec, errors);
-    }
-
-    private static void externalName(JsonNode spec, FieldErrors errors) {
-        for (String field : List.of("clusterIPs", "ipFamilies", "ipFamilyPolicy")) {
-            if (spec.path(field).isString() || !spec.path(field).isEmpty()) {
-                errors.forbidden("spec." + field, "may not be set for ExternalName services");
+        ports(spec.at("ports").items());
+        affinity(spec.at("sessionAffinity"), spec.at("sessionAffinityConfig"));
+        MetaValidation.labels(spec.at("selector"));
+        spec.at("externalIPs").items().forEach(ServiceValidation::externalIp);
+        spec.at("type").supported(TYPES);
+        for (Field port : spec.at("ports").items()) {
+            if (type.equals("ClusterIP") && port.at("nodePort").number() != 0) {
+                port.at("nodePort").forbidden("may not be used when `type` is 'ClusterIP'");
             }
         }
-        String name = spec.path("externalName").asString("");
+        sourceRanges(service, type);
+        balancer(spec, type);
+        trafficPolicies(spec, type);
+        healthCheck(spec);
+        spec.at("trafficDistribution").supported(DISTRIBUTIONS);
+    }
+
+    private static void topology(Field annotations) {
+        Field mode = annotations.key(ServiceWarnings.TOPOLOGY_MODE);
+        Field hints = annotations.key(ServiceWarnings.HINTS);
+        if (mode.set() && hints.set() && !mode.text().equals(hints.text())) {
+            mode.invalid(
+                    "must match annotations["
+                            + ServiceWarnings.HINTS
+                            + "] when both are specified");
+        }
+    }
+
+    private static void externalName(Field spec) {
+        String why = "may not be set for ExternalName services";
+        spec.at("clusterIPs").forbiddenUnlessEmpty(why);
+        spec.at("ipFamilies").forbiddenUnlessEmpty(why);
+        spec.at("ipFamilyPolicy").forbiddenIfSet(why);
+        Field field = spec.at("externalName");
+        String name = field.text();
         if (name.isEmpty()) {
-            errors.required("spec.externalName", "");
+            field.required("");
         } else {
             String host = name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
-            errors.invalid("spec.externalName", host, NameRules.dns1123Subdomain(host));
+            field.invalid(host, NameRules.dns1123Subdomain(host));
         }
     }
 
-    private static void ports(JsonNode spec, FieldErrors errors) {
+    private static void ports(List<Field> ports) {
         Set<String> names = new HashSet<>();
-        Set<String> numbers = new HashSet<>();
-        int count = spec.path("ports").size();
-        int i = 0;
-        for (JsonNode port : spec.path("ports")) {
-            String at = "spec.ports[" + i++ + "]";
-            String name = port.path("name").asString("");
-            if (name.isEmpty()) {
-                if (count > 1) {
-                    errors.required(at + ".name", "");
-                }
-            } else {
-                errors.invalid(at + ".name", name, NameRules.dns1123Label(name));
-                if (!names.add(name)) {
-                    errors.duplicate(at + ".name", name);
-                }
-            }
-            int number = port.path("port").asInt(0);
-            if (number < 1 || number > 65_535) {
-                errors.invalid(at + ".port", number, NameRules.range(1, 65_535));
-            }
-            String protocol = port.path("protocol").asString("");
-            if (protocol.isEmpty()) {
-                errors.required(at + ".protocol", "");
-            } else if (!PROTOCOLS.contains(protocol)) {
-                errors.notSupported(at + ".protocol", protocol, PROTOCOLS);
-            }
-            targetPort(port.path("targetPort"), at + ".targetPort", errors);
-            ServiceExtras.appProtocol(port, at, errors);
-        }
-        int k = 0;
+        ports.forEach(port -> port(port, ports.size() > 1, names));
         Set<String> nodePorts = new HashSet<>();
-        for (JsonNode port : spec.path("ports")) {
-            String at = "spec.ports[" + k++ + "].nodePort";
-            int number = port.path("nodePort").asInt(0);
-            if (number != 0 && !nodePorts.add(port.path("protocol").asString("") + number)) {
-                errors.duplicate(at, number);
+        for (Field port : ports) {
+            long number = port.at("nodePort").number();
+            if (number != 0 && !nodePorts.add(port.at("protocol").text() + number)) {
+                port.at("nodePort").duplicate();
             }
         }
-        int j = 0;
-        for (JsonNode port : spec.path("ports")) {
-            String at = "spec.ports[" + j++ + "]";
-            String protocol = port.path("protocol").asString("");
-            int number = port.path("port").asInt(0);
+        Set<String> numbers = new HashSet<>();
+        for (Field port : ports) {
+            String protocol = port.at("protocol").text();
+            long number = port.at("port").number();
             if (!numbers.add(protocol + number)) {
-                errors.duplicate(at, goPort(protocol, number));
+                port.duplicate(goPort(protocol, number));
             }
         }
+    }
+
+    private static void port(Field port, boolean needsName, Set<String> names) {
+        Field name = port.at("name");
+        if (!name.empty()) {
+            name.follows(NameRules::dns1123Label);
+            name.unique(names);
+        } else if (needsName) {
+            name.required("");
+        }
+        port.at("port").port();
+        port.at("protocol").oneOf(PROTOCOLS);
+        Field target = port.at("targetPort");
+        if (target.value().isNumber()) {
+            target.port();
+        } else {
+            target.ifSet(NameRules::portName);
+        }
+        port.at("appProtocol").ifSet(NameRules::qualifiedName);
     }
 
     /** A port as upstream prints the Go struct; only protocol and port are set. */
-    private static ObjectNode goPort(String protocol, int number) {
+    private static ObjectNode goPort(String protocol, long number) {
         ObjectNode port = Trees.object();
         port.put("Name", "");
         port.put("Protocol", protocol);
@@ -142,11 +134,15 @@ final class ServiceValidation {
         return port;
     }
 
-    private static void targetPort(JsonNode target, String at, FieldErrors errors) {
-        if (target.isNumber()) {
-            errors.invalid(at, target, NameRules.portNumber(target.asLong()));
-        } else if (target.isString()) {
-            errors.invalid(at, target, NameRules.portName(target.asString()));
+    private static void affinity(Field affinity, Field config) {
+        affinity.oneOf(List.of("ClientIP", "None"));
+        Field seconds = config.at("clientIP").at("timeoutSeconds");
+        if (affinity.text().equals("None")) {
+            config.forbiddenIfSet("must not be set when session affinity is None");
+        } else if (affinity.text().equals("ClientIP")
+                && seconds.set()
+                && (seconds.number() <= 0 || seconds.number() > MAX_AFFINITY_SECONDS)) {
+            seconds.invalid("must be greater than 0 and less than " + MAX_AFFINITY_SECONDS);
         }
     }
 
@@ -155,18 +151,6 @@ final class ServiceValidation {
             AddressRules.reachable(ip);
         } else {
             ip.follows(AddressRules::ip);
-        }
-    }
-
-    private static void noNodePorts(JsonNode spec, FieldErrors errors) {
-        int i = 0;
-        for (JsonNode port : spec.path("ports")) {
-            if (port.path("nodePort").asInt(0) != 0) {
-                errors.forbidden(
-                        "spec.ports[" + i + "].nodePort",
-                        "may not be used when `type` is 'ClusterIP'");
-            }
-            i++;
         }
     }
 
@@ -182,7 +166,7 @@ final class ServiceValidation {
                         .key("service.beta.kubernetes.io/load-balancer-source-ranges");
         Field ranges = field.empty() ? annotation : field;
         if (ranges.set() && !type.equals("LoadBalancer")) {
-            ranges.forbidden("may only be used when `type` is 'LoadBalancer'");
+            ranges.forbidden(ONLY_BALANCERS);
         }
         field.items().forEach(each -> sourceRange(each, each.text()));
         if (field.empty() && !annotation.text().isBlank()) {
@@ -193,67 +177,70 @@ final class ServiceValidation {
     }
 
     private static void sourceRange(Field at, String range) {
-        at.errors().invalid(at.path(), range.strip(), AddressRules.cidr(range.strip()));
+        at.invalid(range.strip(), AddressRules.cidr(range.strip()));
     }
 
-    private static void traffic(JsonNode spec, String type, FieldErrors errors) {
-        String policy = spec.path("externalTrafficPolicy").asString("");
-        boolean external = ServiceFields.external(spec);
-        if (!ServiceFields.reachable(spec)) {
-            if (!policy.isEmpty()) {
-                errors.invalid(
-                        "spec.externalTrafficPolicy",
-                        policy,
-                        "may only be set for externally-accessible services");
-            }
-        } else if (policy.isEmpty() && external) {
-            errors.required("spec.externalTrafficPolicy", "");
-        } else if (!policy.isEmpty() && !policy.equals("Cluster") && !policy.equals("Local")) {
-            errors.notSupported("spec.externalTrafficPolicy", policy, List.of("Cluster", "Local"));
-        }
-        String internal = spec.path("internalTrafficPolicy").asString("");
-        if (!spec.has("internalTrafficPolicy")) {
-            if (external || type.equals("ClusterIP")) {
-                errors.required("spec.internalTrafficPolicy", "");
-            }
-        } else if (!internal.equals("Cluster") && !internal.equals("Local")) {
-            errors.notSupported(
-                    "spec.internalTrafficPolicy", internal, List.of("Cluster", "Local"));
+    private static void balancer(Field spec, String type) {
+        if (type.equals("LoadBalancer")) {
+            spec.at("loadBalancerClass").ifSet(NameRules::qualifiedName);
+        } else {
+            spec.at("allocateLoadBalancerNodePorts").forbiddenIfSet(ONLY_BALANCERS);
+            spec.at("loadBalancerClass").forbiddenIfSet(ONLY_BALANCERS);
         }
     }
 
-    static void validateUpdate(ObjectNode service, ObjectNode old, FieldErrors errors) {
-        JsonNode spec = service.path("spec");
+    private static void trafficPolicies(Field spec, String type) {
+        Field policy = spec.at("externalTrafficPolicy");
+        boolean external = ServiceFields.external(spec.value());
+        if (!policy.empty() && !ServiceFields.reachable(spec.value())) {
+            policy.invalid("may only be set for externally-accessible services");
+        } else if (!policy.empty() || external) {
+            policy.oneOf(TRAFFIC_POLICIES);
+        }
+        Field internal = spec.at("internalTrafficPolicy");
+        if (internal.set() || external || type.equals("ClusterIP")) {
+            internal.givenOneOf(TRAFFIC_POLICIES);
+        }
+    }
+
+    private static void healthCheck(Field spec) {
+        Field port = spec.at("healthCheckNodePort");
+        if (ServiceFields.healthChecked(spec.value())) {
+            port.invalid(port.value(), NameRules.portNumber(port.number()));
+        } else if (port.number() != 0) {
+            port.invalid(
+                    "may only be set when `type` is 'LoadBalancer' and `externalTrafficPolicy` is"
+                            + " 'Local'");
+        }
+    }
+
+    static void validateUpdate(Field service, JsonNode old) {
+        Field spec = service.at("spec");
+        JsonNode now = spec.value();
         JsonNode before = old.path("spec");
-        if (ServiceFields.needsClusterIp(spec) && ServiceFields.needsClusterIp(before)) {
-            IpFamilies.validateUpdate(new Field(spec, "spec", errors), before);
+        if (ServiceFields.needsClusterIp(now) && ServiceFields.needsClusterIp(before)) {
+            IpFamilies.validateUpdate(spec, before);
         }
-        if (type(spec).equals("LoadBalancer")
+        if (type(now).equals("LoadBalancer")
                 && type(before).equals("LoadBalancer")
-                && !ServiceFields.same(spec, before, "loadBalancerClass")) {
-            errors.invalid(
-                    "spec.loadBalancerClass",
-                    spec.get("loadBalancerClass"),
-                    "may not change once set");
+                && !ServiceFields.same(now, before, "loadBalancerClass")) {
+            spec.at("loadBalancerClass").invalid("may not change once set");
         }
-        if (ServiceFields.healthChecked(spec)
+        Field port = spec.at("healthCheckNodePort");
+        if (ServiceFields.healthChecked(now)
                 && ServiceFields.healthChecked(before)
-                && spec.path("healthCheckNodePort").asInt(0)
-                        != before.path("healthCheckNodePort").asInt(0)) {
-            errors.forbidden("spec.healthCheckNodePort", "field is immutable");
+                && port.number() != before.path("healthCheckNodePort").asInt(0)) {
+            port.forbidden(Field.IMMUTABLE);
         }
-        validate(service, errors);
+        validate(service);
     }
 
-    static void validateStatus(ObjectNode service, ObjectNode old, FieldErrors errors) {
-        JsonNode ingress = service.path("status").path("loadBalancer").path("ingress");
-        String at = "status.loadBalancer.ingress";
-        if (!type(service.path("spec")).equals("LoadBalancer")) {
-            if (!ingress.isEmpty()) {
-                errors.forbidden(at, "may only be used when `spec.type` is 'LoadBalancer'");
-            }
-            return;
+    static void validateStatus(Field service) {
+        Field ingress = service.at("status").at("loadBalancer").at("ingress");
+        if (service.at("spec").at("type").text().equals("LoadBalancer")) {
+            LoadBalancerStatus.validate(ingress, true);
+        } else {
+            ingress.forbiddenUnlessEmpty("may only be used when `spec.type` is 'LoadBalancer'");
         }
-        LoadBalancerStatus.validate(ingress, at, true, errors);
     }
 }

@@ -60,12 +60,7 @@ public final class Services implements Strategy {
                                 allocation,
                                 VersionConverter.SAME_SHAPE);
         this.ports = new NodePorts(ranges, settings.firstNodePort(), settings.nodePorts(), random);
-        this.addresses =
-                new ClusterIps(
-                        settings.ranges(),
-                        () -> with.registry().store("networking.k8s.io", "ipaddresses"),
-                        () -> with.registry().store("networking.k8s.io", "servicecidrs"),
-                        random);
+        this.addresses = new ClusterIps(settings.ranges(), with.registry(), random);
     }
 
     /** Creates the repair of what the Services in a registry allocate. */
@@ -89,34 +84,28 @@ public final class Services implements Strategy {
     }
 
     @Override
-    public void validate(Field whole) {
-        ObjectNode service = (ObjectNode) whole.value();
-        FieldErrors errors = whole.errors();
-        ServiceValidation.validate(service, errors);
+    public void validate(Field service) {
+        ServiceValidation.validate(service);
     }
 
     @Override
-    public void validateStatusUpdate(Field whole, ObjectNode old) {
-        ObjectNode service = (ObjectNode) whole.value();
-        FieldErrors errors = whole.errors();
-        ServiceValidation.validateStatus(service, old, errors);
+    public void validateUpdate(Field service, ObjectNode old) {
+        ServiceValidation.validateUpdate(service, old);
     }
 
     @Override
-    public void validateUpdate(Field whole, ObjectNode old) {
-        ObjectNode service = (ObjectNode) whole.value();
-        FieldErrors errors = whole.errors();
-        ServiceValidation.validateUpdate(service, old, errors);
+    public void validateStatusUpdate(Field service, ObjectNode old) {
+        ServiceValidation.validateStatus(service);
     }
 
     @Override
     public List<String> warnings(ObjectNode service, @Nullable ObjectNode old) {
-        return ServiceExtras.warnings(service);
+        return Field.warnings(service, ServiceWarnings::warn);
     }
 
     @Override
     public List<String> statusWarnings(ObjectNode service) {
-        return LoadBalancerStatus.warnings(service);
+        return Field.warnings(service, LoadBalancerStatus::warn);
     }
 
     @Override
@@ -131,58 +120,43 @@ public final class Services implements Strategy {
         }
         ServiceFields.normalizeClusterIps(spec, before);
         ServiceFields.dropUnusedPolicy(spec);
-        FieldErrors errors = new FieldErrors();
+        Field field = Field.of(service, new FieldErrors()).at("spec");
         if (ServiceFields.needsClusterIp(spec)) {
-            new IpFamilies(spec, before, addresses, errors).settle();
-        }
-        if (!errors.isEmpty()) {
-            throw invalid(service, errors);
+            new IpFamilies(field, before, addresses).settle();
+            refuseErrors(service, field);
         }
         try {
-            allocate(context, service, spec, before, reservation, errors);
-        } catch (RuntimeException e) {
-            reservation.rollBack();
-            throw e;
-        }
-        if (!errors.isEmpty()) {
-            reservation.rollBack();
-            throw invalid(service, errors);
-        }
-        return reservation;
-    }
-
-    private void allocate(
-            RequestContext context,
-            ObjectNode service,
-            ObjectNode spec,
-            JsonNode before,
-            ServiceReservation reservation,
-            FieldErrors errors) {
-        Set<String> had = held(before);
-        if (!type(spec).equals("ExternalName") && !clusterIp(spec).equals(NONE)) {
-            addressesFor(context, service, spec, before, reservation, errors);
-        }
-        Set<String> has = held(spec);
-        had.stream().filter(each -> !has.contains(each)).forEach(reservation.oldAddresses::add);
-        if (errors.isEmpty()) {
+            if (ServiceFields.needsClusterIp(spec) && !clusterIp(spec).equals(NONE)) {
+                addressesFor(context, service, field.at("clusterIPs"), before, reservation);
+                refuseErrors(service, field);
+            }
             PortAllocation allocation =
-                    new PortAllocation(ports, context.dryRun(), reservation, errors);
+                    new PortAllocation(ports, context.dryRun(), reservation, field.at("ports"));
             if (before.isEmpty()) {
                 allocation.create(spec);
             } else {
                 allocation.update(spec, before);
             }
+            refuseErrors(service, field);
+        } catch (RuntimeException e) {
+            reservation.rollBack();
+            throw e;
         }
+        Set<String> has = held(spec);
+        held(before).stream()
+                .filter(ip -> !has.contains(ip))
+                .forEach(reservation.oldAddresses::add);
+        return reservation;
     }
 
     private void addressesFor(
             RequestContext context,
             ObjectNode service,
-            ObjectNode spec,
+            Field ips,
             JsonNode before,
-            ServiceReservation reservation,
-            FieldErrors errors) {
-        List<String> wanted = Trees.texts(spec.path("clusterIPs"));
+            ServiceReservation reservation) {
+        ObjectNode spec = Trees.child(service, "spec");
+        List<String> wanted = ips.texts();
         List<String> families = Trees.texts(spec.path("ipFamilies"));
         List<String> got = new ArrayList<>();
         // A dry run takes nothing, and may name the address of another Service.
@@ -207,8 +181,7 @@ public final class Services implements Strategy {
                                     + ": "
                                     + e.getMessage());
                 }
-                String text = "failed to allocate IP " + asked + ": " + e.getMessage();
-                errors.invalid("spec.clusterIPs", spec.path("clusterIPs"), text);
+                ips.invalid("failed to allocate IP " + asked + ": " + e.getMessage());
                 return;
             }
         }
@@ -246,7 +219,9 @@ public final class Services implements Strategy {
         return spec.path("clusterIP").asString("");
     }
 
-    private static ApiException invalid(ObjectNode service, FieldErrors errors) {
-        return ApiException.invalid("", "Service", Meta.name(service), errors.all());
+    private static void refuseErrors(ObjectNode service, Field checked) {
+        if (!checked.errors().isEmpty()) {
+            throw ApiException.invalid("", "Service", Meta.name(service), checked.errors().all());
+        }
     }
 }
