@@ -33,6 +33,6 @@ public final class PodTemplates implements Strategy {
 
     @Override
     public void validate(Field object) {
-        pods.validateTemplate(object.at("template").value(), "template", object.errors());
+        pods.validateTemplate(object.at("template"));
     }
 }

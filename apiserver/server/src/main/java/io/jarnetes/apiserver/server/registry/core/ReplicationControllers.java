@@ -11,8 +11,8 @@ import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.NameRule;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** ReplicationControllers, the predecessors of ReplicaSets. */
@@ -50,37 +50,20 @@ public final class ReplicationControllers implements Strategy {
             template.required("");
             return;
         }
-        JsonNode labels = template.at("metadata").at("labels").value();
-        boolean matches =
-                Trees.map(labels)
-                        .entrySet()
-                        .containsAll(Trees.map(spec.at("selector").value()).entrySet());
-        if (!matches) {
-            template.at("metadata")
-                    .at("labels")
-                    .invalid("`selector` does not match template `labels`");
+        Field labels = template.at("metadata").at("labels");
+        Map<String, String> selector = Trees.map(spec.at("selector").value());
+        if (!Trees.map(labels.value()).entrySet().containsAll(selector.entrySet())) {
+            labels.invalid("`selector` does not match template `labels`");
         }
-        pods.validateTemplate(template.value(), template.path(), object.errors());
-        Field policy = template.at("spec").at("restartPolicy");
-        policy.supported(List.of("Always"));
-        if (template.at("spec").at("activeDeadlineSeconds").set()) {
-            template.at("spec")
-                    .at("activeDeadlineSeconds")
-                    .forbidden("activeDeadlineSeconds in ReplicationController is not Supported");
-        }
+        pods.validateTemplate(template);
+        Field pod = template.at("spec");
+        pod.at("restartPolicy").supported(List.of("Always"));
+        pod.at("activeDeadlineSeconds")
+                .forbiddenIfSet("activeDeadlineSeconds in ReplicationController is not Supported");
     }
 
     @Override
     public void validateStatusUpdate(Field object, ObjectNode old) {
-        ReplicaCounters.counters(
-                object.at("status"),
-                List.of(
-                        "replicas",
-                        "fullyLabeledReplicas",
-                        "readyReplicas",
-                        "availableReplicas",
-                        "observedGeneration"),
-                List.of("fullyLabeledReplicas", "readyReplicas", "availableReplicas"),
-                "readyReplicas");
+        ReplicaCounters.ofReplicaSet(object.at("status"));
     }
 }

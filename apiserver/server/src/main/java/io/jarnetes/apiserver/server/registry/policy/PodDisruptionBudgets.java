@@ -1,15 +1,13 @@
 package io.jarnetes.apiserver.server.registry.policy;
 
 import io.jarnetes.apiserver.server.registry.Strategy;
+import io.jarnetes.apiserver.server.registry.apps.IntOrPercentRules;
 import io.jarnetes.apiserver.server.registry.declaration.Declaration;
 import io.jarnetes.apiserver.server.registry.generic.KindTraits.Generation;
 import io.jarnetes.apiserver.server.registry.validation.ConditionRules;
 import io.jarnetes.apiserver.server.registry.validation.Field;
-import io.jarnetes.apiserver.server.registry.validation.InternalForm;
 import io.jarnetes.apiserver.server.registry.validation.NameRule;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
-import io.jarnetes.kubemodel.IntOrPercent;
-import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -24,11 +22,6 @@ public final class PodDisruptionBudgets implements Strategy {
                     .conditionalUpdate()
                     .strategy(_ -> new PodDisruptionBudgets());
 
-    private static final String PERCENT =
-            NameRules.regex(
-                    "a valid percent string must be a numeric string followed by an ending '%'",
-                    "[0-9]+%", "1%", "93%");
-
     private PodDisruptionBudgets() {}
 
     @Override
@@ -37,33 +30,16 @@ public final class PodDisruptionBudgets implements Strategy {
         Field least = spec.at("minAvailable");
         Field most = spec.at("maxUnavailable");
         if (least.set() && most.set()) {
-            spec.errors()
-                    .invalid(
-                            spec.path(),
-                            InternalForm.of("PodDisruptionBudgetSpec", spec.value()),
-                            "minAvailable and maxUnavailable cannot be both set");
+            spec.invalidAs(
+                    "PodDisruptionBudgetSpec",
+                    "minAvailable and maxUnavailable cannot be both set");
         }
-        share(least);
-        share(most);
-        if (spec.at("selector").set()) {
-            SelectorRules.validate(
-                    spec.at("selector").value(), spec.path() + ".selector", object.errors());
+        for (Field share : List.of(least, most)) {
+            IntOrPercentRules.wellFormed(share);
+            IntOrPercentRules.atMostAll(share);
         }
+        SelectorRules.validate(spec.at("selector"));
         spec.at("unhealthyPodEvictionPolicy").supported(List.of("AlwaysAllow", "IfHealthyBudget"));
-    }
-
-    /** A number, or a percentage of at most 100. */
-    private static void share(Field share) {
-        if (share.value().isString()) {
-            String text = share.text();
-            if (!text.matches("[0-9]+%")) {
-                share.invalid(PERCENT);
-            } else if (IntOrPercent.exceedsAll(text)) {
-                share.invalid("must not be greater than 100%");
-            }
-        } else if (share.set()) {
-            share.nonNegative();
-        }
     }
 
     @Override
