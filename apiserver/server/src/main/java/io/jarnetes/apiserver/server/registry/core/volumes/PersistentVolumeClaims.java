@@ -1,6 +1,5 @@
 package io.jarnetes.apiserver.server.registry.core.volumes;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.declaration.Declaration;
@@ -14,7 +13,6 @@ import io.jarnetes.kubemodel.PodResources;
 import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -93,32 +91,31 @@ public final class PersistentVolumeClaims implements Strategy {
         if (spec.at("accessModes").empty()) {
             spec.at("accessModes").required("at least 1 access mode is required");
         }
-        if (spec.at("selector").set()) {
-            SelectorRules.validate(
-                    spec.at("selector").value(), spec.at("selector").path(), spec.errors());
-        }
+        spec.at("selector").whenSet(SelectorRules::validate);
         VolumeParts.accessModes(spec.at("accessModes"));
-        Field storage =
-                spec.at("resources")
-                        .at("requests")
-                        .at("storage")
-                        .called(spec.path() + ".resources[storage]");
-        Quantity wanted = storage.quantity();
-        if (wanted == null) {
+        Field resources = spec.at("resources");
+        Field storage = resources.at("requests").called(resources.path()).key("storage");
+        if (storage.quantity() == null) {
             storage.required("");
-        } else {
-            VolumeParts.positive(storage, wanted);
         }
-        if (!spec.at("storageClassName").empty()) {
-            spec.at("storageClassName").follows(NameRules::dns1123Subdomain);
-        }
+        VolumeParts.positive(storage);
+        spec.at("storageClassName").unlessEmpty(NameRules::dns1123Subdomain);
         spec.at("volumeMode").supported(VolumeParts.MODES);
-        dataSource(spec.at("dataSource"));
-        dataSource(spec.at("dataSourceRef"));
+        spec.at("dataSource").whenSet(PersistentVolumeClaims::dataSource);
+        spec.at("dataSourceRef").whenSet(PersistentVolumeClaims::dataSource);
         sameSource(spec);
-        if (!spec.at("volumeAttributesClassName").empty()) {
-            spec.at("volumeAttributesClassName").follows(NameRules::dns1123Subdomain);
+        spec.at("volumeAttributesClassName").unlessEmpty(NameRules::dns1123Subdomain);
+    }
+
+    private static void dataSource(Field source) {
+        source.at("name").needed();
+        source.at("kind").needed();
+        String kind = source.at("kind").text();
+        if (source.at("apiGroup").empty() && !kind.equals("PersistentVolumeClaim")) {
+            source.invalid(
+                    kind, "must be 'PersistentVolumeClaim' when referencing the default apiGroup");
         }
+        source.at("apiGroup").unlessEmpty(NameRules::dns1123Subdomain);
     }
 
     private static void sameSource(Field spec) {
@@ -129,35 +126,14 @@ public final class PersistentVolumeClaims implements Strategy {
             return;
         }
         if (!reference.at("namespace").empty()) {
-            spec.errors()
-                    .invalid(
-                            spec.path(),
-                            Trees.object(),
-                            "may not be specified when dataSourceRef.namespace is specified");
+            spec.invalid(
+                    Trees.object(),
+                    "may not be specified when dataSourceRef.namespace is specified");
         } else if (Stream.of("apiGroup", "kind", "name")
                 .anyMatch(field ->
                         !Semantic.equalScalars(
                                 source.at(field).value(), reference.at(field).value()))) {
-            spec.errors().invalid(spec.path(), Trees.object(), "must match dataSourceRef");
-        }
-    }
-
-    private static void dataSource(Field source) {
-        if (!source.set()) {
-            return;
-        }
-        source.at("name").needed();
-        source.at("kind").needed();
-        String kind = source.at("kind").text();
-        if (source.at("apiGroup").empty() && !kind.equals("PersistentVolumeClaim")) {
-            source.errors()
-                    .invalid(
-                            source.path(),
-                            kind,
-                            "must be 'PersistentVolumeClaim' when referencing the default"
-                                    + " apiGroup");
-        } else if (!source.at("apiGroup").empty()) {
-            source.at("apiGroup").follows(NameRules::dns1123Subdomain);
+            spec.invalid(Trees.object(), "must match dataSourceRef");
         }
     }
 
@@ -205,9 +181,20 @@ public final class PersistentVolumeClaims implements Strategy {
                         && (before.isMissingNode() || before.equals(name.value()));
         boolean moved = gets && !annotation.set();
         if (!moved && !annotation.text().equals(before.asString(""))) {
-            claim.errors().invalid(annotation.path(), annotation.text(), Field.IMMUTABLE);
+            annotation.invalidText(Field.IMMUTABLE);
         }
         return gets;
+    }
+
+    private static void shrunk(Field storage, JsonNode old) {
+        Quantity now = storage.quantity();
+        Quantity then = storage.holding(old.at("/spec/resources/requests/storage")).quantity();
+        if (now != null
+                && then != null
+                && now.compareTo(then) < 0
+                && now.compareTo(Quantity.at(old, "status", "capacity", "storage")) <= 0) {
+            storage.forbidden("field can not be less than status.capacity");
+        }
     }
 
     private static void keepsAttributesClass(Field name, JsonNode old) {
@@ -222,55 +209,31 @@ public final class PersistentVolumeClaims implements Strategy {
         }
     }
 
-    private static void shrunk(Field storage, JsonNode old) {
-        Field before = new Field(old.path("spec"), "", new FieldErrors());
-        Quantity then = before.at("resources").at("requests").at("storage").quantity();
-        Quantity now = storage.quantity();
-        Quantity held =
-                new Field(old.path("status"), "", new FieldErrors())
-                        .at("capacity")
-                        .at("storage")
-                        .quantity();
-        if (now != null
-                && then != null
-                && now.compareTo(then) < 0
-                && now.compareTo(held == null ? Quantity.ZERO : held) <= 0) {
-            storage.forbidden("field can not be less than status.capacity");
-        }
-    }
-
     @Override
     public void validateStatusUpdate(Field claim, ObjectNode old) {
-        if (claim.at("spec").at("accessModes").empty()) {
-            claim.at("spec").at("accessModes").required("");
-        }
-        for (Field amount : claim.at("status").at("capacity").entries().values()) {
-            VolumeParts.basic(amount, amount.quantity());
-        }
+        claim.at("spec").at("accessModes").needed();
+        claim.at("status").at("capacity").entries().values().forEach(VolumeParts::basic);
         Field states = claim.at("status").at("allocatedResourceStatuses");
-        states.entries()
-                .forEach((name, state) -> {
-                    resource(name, states);
-                    if (!RESIZE_STATES.contains(state.text())) {
-                        states.errors().notSupported(states.path(), name, RESIZE_STATES);
-                    }
-                });
+        for (String name : states.entries().keySet()) {
+            resource(name, states);
+            if (!RESIZE_STATES.contains(states.key(name).text())) {
+                states.notSupported(name, RESIZE_STATES);
+            }
+        }
         Field allocated = claim.at("status").at("allocatedResources");
-        allocated
-                .entries()
-                .forEach((name, amount) -> {
-                    if (resource(name, allocated)) {
-                        VolumeParts.basic(amount, amount.quantity());
-                    }
-                });
+        for (String name : allocated.entries().keySet()) {
+            if (resource(name, allocated)) {
+                VolumeParts.basic(allocated.key(name));
+            }
+        }
     }
 
     /** Checks a key of a map of resources; false if it is invalid. */
     private static boolean resource(String name, Field map) {
         List<String> complaints = NameRules.qualifiedName(name);
-        map.errors().invalid(map.path(), name, complaints);
+        map.invalid(name, complaints);
         if (complaints.isEmpty() && !PodResources.extended(name) && !name.equals("storage")) {
-            map.errors().notSupported(map.path(), name, List.of("storage"));
+            map.notSupported(name, List.of("storage"));
             return false;
         }
         return complaints.isEmpty();
@@ -278,10 +241,12 @@ public final class PersistentVolumeClaims implements Strategy {
 
     @Override
     public List<String> warnings(ObjectNode claim, @Nullable ObjectNode old) {
-        List<String> warnings = new ArrayList<>();
-        VolumeParts.deprecatedClass(claim, warnings);
-        warnings.addAll(Field.warnings(claim, whole -> specWarnings(whole.at("spec"))));
-        return warnings;
+        return Field.warnings(claim, PersistentVolumeClaims::warn);
+    }
+
+    private static void warn(Field claim) {
+        VolumeParts.warnOfClass(claim);
+        specWarnings(claim.at("spec"));
     }
 
     /** Warns of the spec of a claim, or of a template for claims. */

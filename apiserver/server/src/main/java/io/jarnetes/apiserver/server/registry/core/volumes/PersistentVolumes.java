@@ -1,6 +1,5 @@
 package io.jarnetes.apiserver.server.registry.core.volumes;
 
-import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.registry.Environment;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
@@ -11,10 +10,8 @@ import io.jarnetes.apiserver.server.registry.validation.NodeLabels;
 import io.jarnetes.apiserver.server.registry.validation.NodeSelectorRules;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.apiserver.server.tree.Semantic;
-import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -90,6 +87,7 @@ public final class PersistentVolumes implements Strategy {
 
     private static final String PHASE_TIME = "lastPhaseTransitionTime";
     private static final String INLINE = " in the context of inline volumes";
+    private static final String NOT_INLINE = "may not be specified" + INLINE;
     private static final String EXPAND_SECRET = "controllerExpandSecretRef";
 
     private final Environment environment;
@@ -118,43 +116,60 @@ public final class PersistentVolumes implements Strategy {
         }
     }
 
-    /** Checks the annotation for mount options, which is older than the field. */
-    private static void mountOptions(Field volume) {
-        Field options = volume.at("metadata").at("annotations").at(MOUNT_OPTIONS);
-        if (options.set() && MOUNTED.stream().noneMatch(each -> volume.at("spec").at(each).set())) {
-            options.forbidden("may not specify mount options for this volume type");
-        }
-    }
-
     @Override
     public void validate(Field volume) {
         Field spec = volume.at("spec");
         spec.at("accessModes").needed();
         VolumeParts.accessModes(spec.at("accessModes"));
         capacity(spec.at("capacity"));
-        if (!spec.at("persistentVolumeReclaimPolicy").empty()) {
-            spec.at("persistentVolumeReclaimPolicy").supported(RECLAIM);
+        Field reclaim = spec.at("persistentVolumeReclaimPolicy");
+        if (!reclaim.empty()) {
+            reclaim.supported(RECLAIM);
         }
-        Field affinity = spec.at("nodeAffinity");
-        if (affinity.at("required").set()) {
-            NodeSelectorRules.validate(
-                    affinity.at("required").value(), affinity.path() + ".required", spec.errors());
-        } else if (affinity.set()) {
-            affinity.at("required").required("must specify required node constraints");
+        Field nodes = spec.at("nodeAffinity").at("required");
+        if (nodes.set()) {
+            NodeSelectorRules.validate(nodes);
+        } else if (spec.at("nodeAffinity").set()) {
+            nodes.required("must specify required node constraints");
         }
         source(spec, volume.at("metadata").at("name").text());
-        Field path = spec.at("hostPath").at("path");
-        if (spec.at("persistentVolumeReclaimPolicy").text().equals("Recycle")
-                && isRoot(path.text())) {
-            spec.at("persistentVolumeReclaimPolicy")
-                    .forbidden("may not be 'recycle' for a hostPath mount of '/'");
+        if (reclaim.text().equals("Recycle") && isRoot(spec.at("hostPath").at("path").text())) {
+            reclaim.forbidden("may not be 'recycle' for a hostPath mount of '/'");
         }
-        if (!spec.at("storageClassName").empty()) {
-            spec.at("storageClassName").follows(NameRules::dns1123Subdomain);
-        }
+        spec.at("storageClassName").unlessEmpty(NameRules::dns1123Subdomain);
         spec.at("volumeMode").supported(VolumeParts.MODES);
         attributesClass(spec);
         mountOptions(volume);
+    }
+
+    private static void capacity(Field capacity) {
+        capacity.needed();
+        if (!capacity.at("storage").set() || capacity.size() > 1) {
+            capacity.notSupported(capacity.set() ? capacity.value() : null, List.of("storage"));
+        }
+        for (Field amount : capacity.entries().values()) {
+            VolumeParts.basic(amount);
+            VolumeParts.positive(amount);
+        }
+    }
+
+    private static void source(Field spec, String name) {
+        List<String> types = spec.setAmong(SOURCES);
+        for (String type : types) {
+            // Upstream lets a flexVolume pass beside a source that it has checked earlier.
+            if (!type.equals(types.getFirst()) && !type.equals("flexVolume")) {
+                spec.at(type.equals("cephfs") ? "cephFS" : type)
+                        .forbidden("may not specify more than 1 volume type");
+                continue;
+            }
+            VolumeDrivers.ofVolume(type, spec, name);
+            if (type.equals("local") && !spec.at("nodeAffinity").set()) {
+                spec.at("nodeAffinity").required("Local volume requires node affinity");
+            }
+        }
+        if (types.isEmpty()) {
+            spec.required("must specify a volume type");
+        }
     }
 
     private static boolean isRoot(String path) {
@@ -174,10 +189,18 @@ public final class PersistentVolumes implements Strategy {
         }
     }
 
+    /** Checks the annotation for mount options, which is older than the field. */
+    private static void mountOptions(Field volume) {
+        Field options = volume.at("metadata").at("annotations").at(MOUNT_OPTIONS);
+        if (options.set() && volume.at("spec").setAmong(MOUNTED).isEmpty()) {
+            options.forbidden("may not specify mount options for this volume type");
+        }
+    }
+
     /** Checks the spec of a volume that exists only inside a VolumeAttachment. */
     public static void inline(Field spec) {
-        notInline(spec.at("claimRef"));
-        notInline(spec.at("capacity"));
+        spec.at("claimRef").forbiddenIfSet(NOT_INLINE);
+        spec.at("capacity").forbiddenIfSet(NOT_INLINE);
         if (!spec.at("csi").set()) {
             spec.at("csi").required("has to be specified" + INLINE);
         }
@@ -187,58 +210,12 @@ public final class PersistentVolumes implements Strategy {
         if (!reclaim.empty() && !reclaim.text().equals("Retain")) {
             reclaim.forbidden("may only be Retain" + INLINE);
         }
-        notInline(spec.at("nodeAffinity"));
+        spec.at("nodeAffinity").forbiddenIfSet(NOT_INLINE);
         source(spec, "");
-        notInline(spec.at("storageClassName"));
+        spec.at("storageClassName").forbiddenIfSet(NOT_INLINE);
         Field mode = spec.at("volumeMode");
         if (mode.set() && !mode.text().equals("Filesystem")) {
             mode.forbidden("may not specify volumeMode other than Filesystem" + INLINE);
-        }
-    }
-
-    private static void notInline(Field field) {
-        if (field.set()) {
-            field.forbidden("may not be specified" + INLINE);
-        }
-    }
-
-    private static void capacity(Field capacity) {
-        capacity.needed();
-        if (!capacity.at("storage").set() || capacity.value().size() > 1) {
-            FieldError wrong =
-                    FieldError.notSupported(
-                            capacity.path(),
-                            capacity.set() ? capacity.value() : null,
-                            List.of("storage"));
-            capacity.errors().add(wrong);
-        }
-        for (Field amount : capacity.entries().values()) {
-            Quantity quantity = amount.quantity();
-            VolumeParts.basic(amount, quantity);
-            VolumeParts.positive(amount, quantity);
-        }
-    }
-
-    private static void source(Field spec, String name) {
-        int sources = 0;
-        for (String type : SOURCES) {
-            Field source = spec.at(type);
-            if (!source.set()) {
-                continue;
-            }
-            // Upstream lets a flexVolume pass beside a source that it has checked earlier.
-            if (sources++ > 0 && !type.equals("flexVolume")) {
-                source.called(spec.path() + "." + (type.equals("cephfs") ? "cephFS" : type))
-                        .forbidden("may not specify more than 1 volume type");
-                continue;
-            }
-            VolumeDrivers.ofVolume(type, spec, name);
-            if (type.equals("local") && !spec.at("nodeAffinity").set()) {
-                spec.at("nodeAffinity").required("Local volume requires node affinity");
-            }
-        }
-        if (sources == 0) {
-            spec.required("must specify a volume type");
         }
     }
 
@@ -247,20 +224,7 @@ public final class PersistentVolumes implements Strategy {
         validate(volume);
         Field spec = volume.at("spec");
         JsonNode before = old.path("spec");
-        boolean same =
-                SOURCES.stream()
-                        .allMatch(type ->
-                                Semantic.equalIn(
-                                        "core.v1.PersistentVolumeSpec",
-                                        type,
-                                        Trees.object()
-                                                .set(
-                                                        type,
-                                                        immutable(
-                                                                spec.value().path(type),
-                                                                before.path(type))),
-                                        before));
-        if (!same) {
+        if (!SOURCES.stream().allMatch(type -> sameSource(type, spec.value(), before))) {
             String diff = InternalForm.diff("PersistentVolumeSource", before, spec.value());
             spec.called("spec.persistentvolumesource")
                     .forbidden("spec.persistentvolumesource is immutable after creation\n" + diff);
@@ -274,12 +238,14 @@ public final class PersistentVolumes implements Strategy {
         }
     }
 
-    /** The source without a new secret for expansion, which can be set once. */
-    private static JsonNode immutable(JsonNode source, JsonNode before) {
-        if (source instanceof ObjectNode object && !before.hasNonNull(EXPAND_SECRET)) {
-            return object.deepCopy().without(EXPAND_SECRET);
+    /** Ignores a new secret for expansion, which can be set once. */
+    private static boolean sameSource(String type, JsonNode spec, JsonNode old) {
+        JsonNode source = spec.path(type);
+        if (source instanceof ObjectNode object && !old.path(type).hasNonNull(EXPAND_SECRET)) {
+            source = object.deepCopy().without(EXPAND_SECRET);
         }
-        return source;
+        JsonNode now = Trees.object().set(type, source);
+        return Semantic.equalIn("core.v1.PersistentVolumeSpec", type, now, old);
     }
 
     /** Once a volume has a node affinity, only the deprecated names of labels in it can change. */
@@ -303,32 +269,29 @@ public final class PersistentVolumes implements Strategy {
 
     @Override
     public List<String> warnings(ObjectNode volume, @Nullable ObjectNode old) {
-        List<String> warnings = new ArrayList<>();
-        VolumeParts.deprecatedClass(volume, warnings);
-        if (Trees.present(volume, "metadata", "annotations", MOUNT_OPTIONS)) {
-            warnings.add(
-                    "metadata.annotations["
-                            + MOUNT_OPTIONS
-                            + "]: deprecated since v1.31; use \"mountOptions\" attribute instead");
+        return Field.warnings(volume, PersistentVolumes::warn);
+    }
+
+    private static void warn(Field volume) {
+        VolumeParts.warnOfClass(volume);
+        Field options = volume.at("metadata").at("annotations").key(MOUNT_OPTIONS);
+        if (options.set()) {
+            options.warn("deprecated since v1.31; use \"mountOptions\" attribute instead");
         }
-        if (volume.at("/spec/persistentVolumeReclaimPolicy").asString("").equals("Recycle")) {
-            warnings.add(
-                    "spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated."
+        Field spec = volume.at("spec");
+        Field reclaim = spec.at("persistentVolumeReclaimPolicy");
+        if (reclaim.text().equals("Recycle")) {
+            reclaim.warn(
+                    "The Recycle reclaim policy is deprecated."
                             + " Instead, the recommended approach is to use dynamic provisioning.");
         }
-        JsonNode terms = volume.at("/spec/nodeAffinity/required/nodeSelectorTerms");
-        for (int i = 0; i < terms.size(); i++) {
-            NodeSelectorRules.warn(
-                    terms.get(i),
-                    "spec.nodeAffinity.required.nodeSelectorTerms[" + i + "]",
-                    false,
-                    warnings);
+        for (Field term : spec.at("nodeAffinity").at("required").at("nodeSelectorTerms").items()) {
+            NodeSelectorRules.warn(term, false);
         }
         for (Map.Entry<String, String> gone : GONE) {
-            if (volume.path("spec").hasNonNull(gone.getKey().replace("storageOS", "storageos"))) {
-                warnings.add("spec." + gone.getKey() + ": deprecated in " + gone.getValue());
+            if (spec.at(gone.getKey().replace("storageOS", "storageos")).set()) {
+                spec.at(gone.getKey()).warn("deprecated in " + gone.getValue());
             }
         }
-        return warnings;
     }
 }

@@ -5,8 +5,6 @@ import io.jarnetes.kubemodel.Quantity;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /** The fields that PersistentVolumes and their claims have in common. */
 final class VolumeParts {
@@ -34,26 +32,25 @@ final class VolumeParts {
         }
     }
 
-    static void basic(Field amount, @Nullable Quantity quantity) {
+    static void basic(Field amount) {
+        Quantity quantity = amount.quantity();
         if (quantity != null && quantity.compareTo(Quantity.ZERO) < 0) {
             BigDecimal whole = quantity.value().setScale(0, RoundingMode.UP);
             amount.invalid(whole.toBigInteger(), "must be a valid resource quantity");
         }
     }
 
-    static void positive(Field amount, @Nullable Quantity quantity) {
+    static void positive(Field amount) {
+        Quantity quantity = amount.quantity();
         if (quantity != null && quantity.compareTo(Quantity.ZERO) <= 0) {
             amount.invalid(quantity.toString(), "must be greater than zero");
         }
     }
 
-    static void deprecatedClass(JsonNode object, List<String> warnings) {
-        if (object.path("metadata").path("annotations").has(CLASS_ANNOTATION)) {
-            warnings.add(
-                    "metadata.annotations["
-                            + CLASS_ANNOTATION
-                            + "]: deprecated since v1.8; use \"storageClassName\" attribute"
-                            + " instead");
+    static void warnOfClass(Field object) {
+        Field annotation = object.at("metadata").at("annotations").key(CLASS_ANNOTATION);
+        if (annotation.set()) {
+            annotation.warn("deprecated since v1.8; use \"storageClassName\" attribute instead");
         }
     }
 }
