@@ -41,11 +41,7 @@ public final class HorizontalPodAutoscalers implements Strategy {
             most.invalid("must be greater than or equal to 1");
         }
         if (least.set() && most.number() < least.number()) {
-            most.errors()
-                    .invalid(
-                            most.path(),
-                            most.number(),
-                            "must be greater than or equal to `minReplicas`");
+            most.invalidNumber("must be greater than or equal to `minReplicas`");
         }
         Field target = spec.at("scaleTargetRef");
         reference(target, target.at("kind").text().equals("ReplicationController"));
@@ -60,14 +56,8 @@ public final class HorizontalPodAutoscalers implements Strategy {
                             "must specify at least one Object or External metric to support scaling"
                                     + " to zero replicas");
         }
-        scaling(spec.at("behavior").at("scaleUp"));
-        scaling(spec.at("behavior").at("scaleDown"));
-    }
-
-    @Override
-    public void validateStatusUpdate(Field autoscaler, ObjectNode old) {
-        autoscaler.at("status").at("currentReplicas").nonNegative();
-        autoscaler.at("status").at("desiredReplicas").nonNegative();
+        spec.at("behavior").at("scaleUp").whenSet(HorizontalPodAutoscalers::scaling);
+        spec.at("behavior").at("scaleDown").whenSet(HorizontalPodAutoscalers::scaling);
     }
 
     private static void reference(Field reference, boolean groupMayBeEmpty) {
@@ -78,8 +68,7 @@ public final class HorizontalPodAutoscalers implements Strategy {
         if (parts.length > 2) {
             version.invalid("unexpected GroupVersion string: " + version.text());
         } else if (!groupMayBeEmpty && (parts.length < 2 || parts[0].isEmpty())) {
-            version.errors()
-                    .invalid(version.path(), version.text(), "apiVersion must specify API group");
+            version.invalidText("apiVersion must specify API group");
         }
     }
 
@@ -88,57 +77,52 @@ public final class HorizontalPodAutoscalers implements Strategy {
         if (type.empty()) {
             type.required("must specify a metric source type");
         }
+        type.is(METRICS);
         String expected =
                 METRICS.contains(type.text())
                         ? Character.toLowerCase(type.text().charAt(0)) + type.text().substring(1)
                         : "";
-        if (expected.isEmpty()) {
-            type.errors().notSupported(type.path(), type.text(), METRICS);
-        }
-        List<String> present = SOURCES.stream().filter(source -> metric.at(source).set()).toList();
+        List<String> present = metric.setAmong(SOURCES);
         if (!present.isEmpty()) {
             source(present.getFirst(), metric.at(present.getFirst()));
         }
         if (!expected.isEmpty() && !present.contains(expected)) {
             metric.at(expected).required("must populate information for the given metric source");
         }
-        if (expected.isEmpty()) {
-            // Upstream checks this twice, so the error appears twice.
-            type.errors().notSupported(type.path(), type.text(), METRICS);
-        }
-        if (present.size() != 1) {
-            present.stream()
-                    .filter(source -> !source.equals(expected))
-                    .forEach(source ->
-                            metric.at(source)
-                                    .forbidden("must populate the given metric source only"));
+        // Upstream checks this twice, so the error appears twice.
+        type.is(METRICS);
+        for (String source : present) {
+            if (present.size() > 1 && !source.equals(expected)) {
+                metric.at(source).forbidden("must populate the given metric source only");
+            }
         }
     }
 
     private static void source(String kind, Field source) {
+        Field value = source.at("target").at("value");
+        Field average = source.at("target").at("averageValue");
         switch (kind) {
             case "object" -> {
                 reference(source.at("describedObject"), true);
                 measured(source);
-                anyOf(source, "value", "must set either a target value or averageValue");
+                if (!average.set() && !value.set()) {
+                    average.required("must set either a target value or averageValue");
+                }
             }
             case "external" -> {
                 measured(source);
-                anyOf(
-                        source,
-                        "value",
-                        "must set either a target value for metric or a per-pod target");
-                notBoth(
-                        source,
-                        "value",
-                        "may not set both a target value for metric and a per-pod target");
+                if (average.set()) {
+                    value.forbiddenIfSet(
+                            "may not set both a target value for metric and a per-pod target");
+                } else if (!value.set()) {
+                    average.required(
+                            "must set either a target value for metric or a per-pod target");
+                }
             }
             case "pods" -> {
                 measured(source);
-                if (!source.at("target").at("averageValue").set()) {
-                    source.at("target")
-                            .at("averageValue")
-                            .required("must specify a positive target averageValue");
+                if (!average.set()) {
+                    average.required("must specify a positive target averageValue");
                 }
             }
             default -> resource(kind, source);
@@ -146,19 +130,17 @@ public final class HorizontalPodAutoscalers implements Strategy {
     }
 
     private static void resource(String kind, Field source) {
-        if (source.at("name").empty()) {
-            source.at("name").required("must specify a resource name");
+        Field name = source.at("name");
+        boolean ofContainer = kind.equals("containerResource");
+        if (name.empty()) {
+            name.required("must specify a resource name");
+        } else if (ofContainer) {
+            PodParts.containerResource(name.text(), name);
         }
-        if (kind.equals("containerResource")) {
-            if (!source.at("name").empty()) {
-                PodParts.containerResource(
-                        source.at("name").text(), source.path() + ".name", source.errors());
-            }
-            if (source.at("container").empty()) {
-                source.at("container").required("must specify a container");
-            } else {
-                source.at("container").follows(NameRules::dns1123Label);
-            }
+        if (ofContainer && source.at("container").empty()) {
+            source.at("container").required("must specify a container");
+        } else if (ofContainer) {
+            source.at("container").follows(NameRules::dns1123Label);
         }
         target(source.at("target"));
         Field used = source.at("target").at("averageUtilization");
@@ -180,30 +162,13 @@ public final class HorizontalPodAutoscalers implements Strategy {
         target(source.at("target"));
     }
 
-    private static void anyOf(Field source, String other, String detail) {
-        Field average = source.at("target").at("averageValue");
-        if (!average.set() && !source.at("target").at(other).set()) {
-            average.required(detail);
-        }
-    }
-
-    private static void notBoth(Field source, String other, String detail) {
-        if (source.at("target").at("averageValue").set() && source.at("target").at(other).set()) {
-            source.at("target").at(other).forbidden(detail);
-        }
-    }
-
     private static void target(Field target) {
         Field type = target.at("type");
         if (type.empty()) {
             type.required("must specify a metric target type");
         }
         if (!List.of("Utilization", "Value", "AverageValue").contains(type.text())) {
-            type.errors()
-                    .invalid(
-                            type.path(),
-                            type.text(),
-                            "must be either Utilization, Value, or AverageValue");
+            type.invalidText("must be either Utilization, Value, or AverageValue");
         }
         positive(target.at("value"));
         positive(target.at("averageValue"));
@@ -221,9 +186,6 @@ public final class HorizontalPodAutoscalers implements Strategy {
     }
 
     private static void scaling(Field rules) {
-        if (!rules.set()) {
-            return;
-        }
         Field window = rules.at("stabilizationWindowSeconds");
         if (window.number() < 0) {
             window.invalid("must be greater than or equal to zero");
@@ -242,20 +204,21 @@ public final class HorizontalPodAutoscalers implements Strategy {
     }
 
     private static void policy(Field policy) {
-        List<String> types = List.of("Percent", "Pods");
-        if (!types.contains(policy.at("type").text())) {
-            policy.errors().notSupported(policy.path() + ".type", policy.at("type").text(), types);
-        }
-        for (String field : List.of("value", "periodSeconds")) {
-            Field number = policy.at(field);
+        policy.at("type").is(List.of("Percent", "Pods"));
+        Field period = policy.at("periodSeconds");
+        for (Field number : List.of(policy.at("value"), period)) {
             if (number.number() <= 0) {
-                number.errors()
-                        .invalid(number.path(), number.number(), "must be greater than zero");
+                number.invalidNumber("must be greater than zero");
             }
         }
-        if (policy.at("periodSeconds").number() > MAX_PERIOD_SECONDS) {
-            policy.at("periodSeconds")
-                    .invalid("must be less than or equal to " + MAX_PERIOD_SECONDS);
+        if (period.number() > MAX_PERIOD_SECONDS) {
+            period.invalid("must be less than or equal to " + MAX_PERIOD_SECONDS);
         }
+    }
+
+    @Override
+    public void validateStatusUpdate(Field autoscaler, ObjectNode old) {
+        autoscaler.at("status").at("currentReplicas").nonNegative();
+        autoscaler.at("status").at("desiredReplicas").nonNegative();
     }
 }
