@@ -5,11 +5,10 @@ import io.jarnetes.apiserver.server.registry.declaration.Declaration;
 import io.jarnetes.apiserver.server.registry.validation.AddressRules;
 import io.jarnetes.apiserver.server.registry.validation.AddressWarnings;
 import io.jarnetes.apiserver.server.registry.validation.Field;
+import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Endpoints: the older form of a Service's addresses. */
@@ -21,61 +20,58 @@ public final class Endpoints implements Strategy {
                     .createOnUpdate()
                     .strategy(_ -> new Endpoints());
 
-    private static final List<String> ENDPOINTS_CONTROLLER = List.of("endpoint-controller");
+    public static final List<String> PROTOCOLS = List.of("SCTP", "TCP", "UDP");
+
+    private static final String MANAGED_BY = "endpoints.kubernetes.io/managed-by";
 
     private Endpoints() {}
 
     @Override
     public void validate(Field object) {
         for (Field subset : object.at("subsets").items()) {
-            if (subset.at("addresses").empty() && subset.at("notReadyAddresses").empty()) {
+            if (addresses(subset).isEmpty()) {
                 subset.required("must specify `addresses` or `notReadyAddresses`");
             }
-            subset.at("addresses").items().forEach(Endpoints::address);
-            subset.at("notReadyAddresses").items().forEach(Endpoints::address);
-            boolean named = subset.at("ports").value().size() > 1;
+            addresses(subset).forEach(Endpoints::address);
+            boolean named = subset.at("ports").size() > 1;
             subset.at("ports").items().forEach(port -> port(port, named));
         }
     }
 
+    private static List<Field> addresses(Field subset) {
+        List<Field> addresses = subset.at("addresses").items();
+        addresses.addAll(subset.at("notReadyAddresses").items());
+        return addresses;
+    }
+
     private static void address(Field address) {
         address.at("ip").follows(AddressRules::ip);
-        if (!address.at("hostname").empty()) {
-            address.at("hostname").follows(NameRules::dns1123Label);
-        }
-        if (address.at("nodeName").set()) {
-            address.at("nodeName").follows(NameRules::dns1123Subdomain);
-        }
+        address.at("hostname").unlessEmpty(NameRules::dns1123Label);
+        address.at("nodeName").ifSet(NameRules::dns1123Subdomain);
         AddressRules.reachable(address.at("ip"));
     }
 
     private static void port(Field port, boolean named) {
-        Field name = port.at("name");
-        if (!name.empty()) {
-            name.follows(NameRules::dns1123Label);
-        } else if (named) {
-            name.required("");
+        if (named) {
+            port.at("name").needed();
         }
+        port.at("name").unlessEmpty(NameRules::dns1123Label);
         port.at("port").port();
-        port.at("protocol").oneOf(EndpointRules.PROTOCOLS);
-        if (port.at("appProtocol").set()) {
-            port.at("appProtocol").follows(NameRules::qualifiedName);
-        }
+        port.at("protocol").oneOf(PROTOCOLS);
+        port.at("appProtocol").ifSet(NameRules::qualifiedName);
     }
 
+    /** Skips the controller's addresses: they are well-formed, and there are very many. */
     @Override
     public List<String> warnings(ObjectNode object, @Nullable ObjectNode old) {
-        List<String> warnings = new ArrayList<>();
-        if (!EndpointRules.madeBy(
-                object, "endpoints.kubernetes.io/managed-by", ENDPOINTS_CONTROLLER)) {
-            JsonNode subsets = object.path("subsets");
-            for (int i = 0; i < subsets.size(); i++) {
-                for (String list : List.of("addresses", "notReadyAddresses")) {
-                    String at = "subsets[" + i + "]." + list;
-                    AddressWarnings.ips(subsets.path(i).path(list), "ip", at, warnings);
-                }
-            }
+        return Trees.text(object, "metadata", "labels", MANAGED_BY).equals("endpoint-controller")
+                ? List.of()
+                : Field.warnings(object, Endpoints::warn);
+    }
+
+    private static void warn(Field object) {
+        for (Field subset : object.at("subsets").items()) {
+            addresses(subset).forEach(address -> AddressWarnings.ip(address.at("ip")));
         }
-        return warnings;
     }
 }

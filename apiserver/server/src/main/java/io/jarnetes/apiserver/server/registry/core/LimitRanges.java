@@ -7,6 +7,7 @@ import io.jarnetes.apiserver.server.registry.declaration.Declaration;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Quantity;
+import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.HashSet;
 import java.util.List;
@@ -42,7 +43,7 @@ public final class LimitRanges implements Strategy {
     /**
      * Sets a missing name to the UID. LimitRanges are the only kind that gets a name in this way.
      */
-    static void name(ObjectNode range) {
+    private static void name(ObjectNode range) {
         if (Meta.name(range).isEmpty()) {
             Meta.of(range).put("name", Meta.uid(range));
         }
@@ -54,15 +55,13 @@ public final class LimitRanges implements Strategy {
         for (Field limit : range.at("spec").at("limits").items()) {
             Field type = limit.at("type");
             List<String> complaints = NameRules.qualifiedName(type.text());
-            type.follows(text -> complaints);
+            type.invalid(type.text(), complaints);
             if (complaints.isEmpty()
                     && !type.text().contains("/")
                     && !TYPES.contains(type.text())) {
                 type.invalid("must be a standard limit type or fully qualified");
             }
-            if (!types.add(type.text())) {
-                type.duplicate();
-            }
+            type.unique(types);
             limit(limit, type.text());
         }
     }
@@ -74,8 +73,8 @@ public final class LimitRanges implements Strategy {
         for (String field : List.of("default", "defaultRequest")) {
             if (!type.equals("Pod")) {
                 names(limit.at(field), type, resources);
-            } else if (!limit.at(field).empty()) {
-                limit.at(field).forbidden("may not be specified when `type` is 'Pod'");
+            } else {
+                limit.at(field).forbiddenUnlessEmpty("may not be specified when `type` is 'Pod'");
             }
         }
         if (type.equals("PersistentVolumeClaim")
@@ -91,107 +90,62 @@ public final class LimitRanges implements Strategy {
     }
 
     private static void names(Field amounts, String type, Set<String> resources) {
-        for (Field amount : amounts.entries().values()) {
-            String name =
-                    amount.path()
-                            .substring(amounts.path().length() + 1, amount.path().length() - 1);
+        for (String name : amounts.entries().keySet()) {
             if (type.equals("Pod") || type.equals("Container")) {
-                PodParts.containerResource(name, amount.path(), amount.errors());
+                PodParts.containerResource(name, amounts.key(name));
             } else {
-                PodParts.resource(name, amount.path(), amount.errors());
+                PodParts.resource(name, amounts.key(name));
             }
             resources.add(name);
         }
     }
 
     private static void order(Field limit, String resource, boolean pod) {
-        Quantity min = amount(limit, "min", resource);
-        Quantity max = amount(limit, "max", resource);
-        Quantity usual = pod ? null : amount(limit, "default", resource);
-        Quantity request = pod ? null : amount(limit, "defaultRequest", resource);
-        if (above(min, max)) {
-            wrong(
-                    limit,
-                    "min",
-                    resource,
-                    min,
-                    "min value " + min + " is greater than max value " + max);
-        }
-        if (above(min, request)) {
-            wrong(
-                    limit,
-                    "defaultRequest",
-                    resource,
-                    request,
-                    "min value " + min + " is greater than default request value " + request);
-        }
-        if (above(request, max)) {
-            wrong(
-                    limit,
-                    "defaultRequest",
-                    resource,
-                    request,
-                    "default request value " + request + " is greater than max value " + max);
-        }
-        if (above(request, usual)) {
-            wrong(
-                    limit,
-                    "defaultRequest",
-                    resource,
-                    request,
-                    "default request value "
-                            + request
-                            + " is greater than default limit value "
-                            + usual);
-        }
-        if (above(min, usual)) {
-            wrong(
-                    limit,
-                    "default",
-                    resource,
-                    min,
-                    "min value " + min + " is greater than default value " + usual);
-        }
-        if (above(usual, max)) {
-            wrong(
-                    limit,
-                    "default",
-                    resource,
-                    max,
-                    "default value " + usual + " is greater than max value " + max);
-        }
-        ratio(limit, resource, min, max);
+        // The defaults of a Pod have been refused already.
+        Field defaults = pod ? limit.holding(Trees.object()) : limit;
+        Field min = limit.at("min").key(resource);
+        Field max = limit.at("max").key(resource);
+        Field usual = defaults.at("default").key(resource);
+        Field request = defaults.at("defaultRequest").key(resource);
+        atMost("min", min, "max", max, min);
+        atMost("min", min, "default request", request, request);
+        atMost("default request", request, "max", max, request);
+        atMost("default request", request, "default limit", usual, request);
+        atMost("min", min, "default", usual, usual.holding(min.value()));
+        atMost("default", usual, "max", max, usual.holding(max.value()));
+        ratio(limit.at("maxLimitRequestRatio").key(resource), min.quantity(), max.quantity());
+        Quantity limited = usual.quantity();
+        Quantity requested = request.quantity();
         if (!PodParts.mayBeOvercommitted(resource)
-                && usual != null
-                && request != null
-                && usual.compareTo(request) != 0) {
+                && limited != null
+                && requested != null
+                && limited.compareTo(requested) != 0) {
             wrong(
-                    limit,
-                    "defaultRequest",
-                    resource,
                     request,
-                    "default value "
-                            + usual
-                            + " must equal to defaultRequest value "
-                            + request
-                            + " in "
-                            + resource);
+                    "default value %s must equal to defaultRequest value %s in %s"
+                            .formatted(limited, requested, resource));
         }
     }
 
-    private static void ratio(
-            Field limit, String resource, @Nullable Quantity min, @Nullable Quantity max) {
-        Quantity ratio = amount(limit, "maxLimitRequestRatio", resource);
+    private static void atMost(
+            String lowName, Field low, String highName, Field high, Field blamed) {
+        Quantity one = low.quantity();
+        Quantity other = high.quantity();
+        if (one != null && other != null && one.compareTo(other) > 0) {
+            wrong(
+                    blamed,
+                    "%s value %s is greater than %s value %s"
+                            .formatted(lowName, one, highName, other));
+        }
+    }
+
+    private static void ratio(Field field, @Nullable Quantity min, @Nullable Quantity max) {
+        Quantity ratio = field.quantity();
         if (ratio == null) {
             return;
         }
         if (ratio.compareTo(Quantity.of(1)) < 0) {
-            wrong(
-                    limit,
-                    "maxLimitRequestRatio",
-                    resource,
-                    ratio,
-                    "ratio " + ratio + " is less than 1");
+            wrong(field, "ratio " + ratio + " is less than 1");
         }
         if (min == null || max == null) {
             return;
@@ -199,31 +153,14 @@ public final class LimitRanges implements Strategy {
         double most = max.value().doubleValue() / min.value().doubleValue();
         if (ratio.value().doubleValue() > most) {
             wrong(
-                    limit,
-                    "maxLimitRequestRatio",
-                    resource,
-                    ratio,
-                    "ratio "
-                            + ratio
-                            + " is greater than max/min = "
-                            + String.format(Locale.ROOT, "%f", most));
+                    field,
+                    String.format(
+                            Locale.ROOT, "ratio %s is greater than max/min = %f", ratio, most));
         }
     }
 
-    private static @Nullable Quantity amount(Field limit, String list, String resource) {
-        return limit.at(list).at(resource).quantity();
-    }
-
-    private static boolean above(@Nullable Quantity one, @Nullable Quantity other) {
-        return one != null && other != null && one.compareTo(other) > 0;
-    }
-
-    private static void wrong(
-            Field limit, String list, String resource, @Nullable Quantity value, String detail) {
-        limit.errors()
-                .invalid(
-                        limit.path() + "." + list + "[" + resource + "]",
-                        String.valueOf(value),
-                        detail);
+    /** Reports an amount in its canonical form. */
+    private static void wrong(Field amount, String detail) {
+        amount.invalid(String.valueOf(amount.quantity()), detail);
     }
 }

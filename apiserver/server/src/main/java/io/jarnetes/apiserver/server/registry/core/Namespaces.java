@@ -1,6 +1,5 @@
 package io.jarnetes.apiserver.server.registry.core;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.declaration.Declaration;
@@ -12,8 +11,6 @@ import io.jarnetes.apiserver.server.registry.validation.NameRule;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Namespaces: new ones are Active, finalizers are in the spec, and deletion has two steps. */
@@ -42,17 +39,8 @@ public final class Namespaces implements Strategy {
     @Override
     public void prepareForCreate(RequestContext context, ObjectNode namespace) {
         Trees.child(Meta.of(namespace), "labels").put(NAME_LABEL, Meta.name(namespace));
-        ObjectNode spec = Trees.child(namespace, "spec");
-        ArrayNode finalizers =
-                spec.get("finalizers") instanceof ArrayNode present
-                        ? present
-                        : spec.putArray("finalizers");
-        boolean has = false;
-        for (JsonNode each : finalizers) {
-            has |= each.asString("").equals(FINALIZER);
-        }
-        if (!has) {
-            finalizers.add(FINALIZER);
+        if (!Trees.texts(namespace, "spec", "finalizers").contains(FINALIZER)) {
+            Trees.children(Trees.child(namespace, "spec"), "finalizers").add(FINALIZER);
         }
         namespace.putObject("status").put("phase", "Active");
     }
@@ -70,27 +58,8 @@ public final class Namespaces implements Strategy {
     }
 
     @Override
-    public void validateStatusUpdate(Field whole, ObjectNode old) {
-        ObjectNode namespace = (ObjectNode) whole.value();
-        FieldErrors errors = whole.errors();
-        String phase = namespace.path("status").path("phase").asString("");
-        String wanted = Meta.deleting(namespace) ? "Terminating" : "Active";
-        if (!phase.equals(wanted)) {
-            errors.invalid(
-                    "status.Phase",
-                    phase,
-                    "may only be '"
-                            + wanted
-                            + "' if `deletionTimestamp` is "
-                            + (Meta.deleting(namespace) ? "not empty" : "empty"));
-        }
-    }
-
-    @Override
-    public void validate(Field whole) {
-        ObjectNode namespace = (ObjectNode) whole.value();
-        FieldErrors errors = whole.errors();
-        Field finalizers = Field.of(namespace, errors).at("spec").at("finalizers");
+    public void validate(Field namespace) {
+        Field finalizers = namespace.at("spec").at("finalizers");
         finalizers.items().forEach(each -> finalizer(each.called(finalizers.path())));
     }
 
@@ -101,6 +70,17 @@ public final class Namespaces implements Strategy {
     private static void finalizer(Field name) {
         name.follows(NameRules::qualifiedName);
         name.follows(MetaValidation::knownFinalizer);
+    }
+
+    @Override
+    public void validateStatusUpdate(Field namespace, ObjectNode old) {
+        Field phase = namespace.at("status").at("phase").called("status.Phase");
+        boolean deleting = !namespace.at("metadata").at("deletionTimestamp").empty();
+        if (deleting && !phase.text().equals("Terminating")) {
+            phase.invalidText("may only be 'Terminating' if `deletionTimestamp` is not empty");
+        } else if (!deleting && !phase.text().equals("Active")) {
+            phase.invalidText("may only be 'Active' if `deletionTimestamp` is empty");
+        }
     }
 
     @Override

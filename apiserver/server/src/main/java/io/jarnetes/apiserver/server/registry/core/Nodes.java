@@ -1,6 +1,5 @@
 package io.jarnetes.apiserver.server.registry.core;
 
-import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.core.pods.PodParts;
@@ -14,7 +13,6 @@ import io.jarnetes.apiserver.server.registry.validation.InternalForm;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import io.jarnetes.text.GoQuote;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -60,6 +58,15 @@ public final class Nodes implements Strategy {
         fillAllocatable(node);
     }
 
+    /** An empty {@code allocatable} gets no default in a request, but does once it is stored. */
+    private static void fillAllocatable(ObjectNode node) {
+        if (node.get("status") instanceof ObjectNode status
+                && status.path("allocatable").isEmpty()
+                && status.has("capacity")) {
+            status.set("allocatable", status.get("capacity").deepCopy());
+        }
+    }
+
     @Override
     public void validate(Field node) {
         annotations(node);
@@ -72,28 +79,28 @@ public final class Nodes implements Strategy {
         features(node);
         Field ranges = node.at("spec").at("podCIDRs");
         ranges.items().forEach(range -> range.follows(AddressRules::cidr));
-        if (!AddressRules.onePerFamily(Trees.texts(ranges.value()))) {
+        if (!AddressRules.onePerFamily(ranges.texts())) {
             ranges.invalid("may specify no more than one CIDR for each IP family");
         }
     }
 
-    @Override
-    public List<String> warnings(ObjectNode node, @Nullable ObjectNode old) {
-        List<String> warnings = new ArrayList<>();
-        JsonNode spec = node.path("spec");
-        if (!spec.path("externalID").asString("").isEmpty()) {
-            warnings.add("spec.externalID: this field is deprecated, and is unused by Kubernetes");
-        }
-        AddressWarnings.cidrs(spec.path("podCIDRs"), "spec.podCIDRs", warnings);
-        return warnings;
-    }
-
-    /** An empty {@code allocatable} gets no default in a request, but does once it is stored. */
-    private static void fillAllocatable(ObjectNode node) {
-        if (node.get("status") instanceof ObjectNode status
-                && status.path("allocatable").isEmpty()
-                && status.has("capacity")) {
-            status.set("allocatable", status.get("capacity").deepCopy());
+    private static void annotations(Field node) {
+        Field annotations = node.at("metadata").at("annotations");
+        taintList(EmbeddedJson.annotation(annotations, TAINTS, "[]core.Taint"));
+        Field avoided =
+                EmbeddedJson.annotation(
+                        annotations.called(annotations.at("AvoidPods").path()),
+                        AVOID_PODS,
+                        "v1.AvoidPods");
+        for (Field each :
+                avoided.at("preferAvoidPods").called(annotations.at(AVOID_PODS).path()).items()) {
+            Field owner = each.at("podSignature").at("podController");
+            if (!owner.set()) {
+                each.at("PodSignature").required("");
+            } else if (!owner.at("controller").flag()) {
+                each.at("PodSignature.PodController.Controller")
+                        .invalid(false, "must point to a controller");
+            }
         }
     }
 
@@ -112,9 +119,9 @@ public final class Nodes implements Strategy {
             }
             taint.at("effect").oneOf(EFFECTS);
             if (!seen.add(List.of(taint.at("key").text(), taint.at("effect").text()))) {
-                FieldError twice =
-                        FieldError.duplicate(taint.path(), InternalForm.of("Taint", taint.value()));
-                taint.errors().add(twice.with("taints must be unique by key and effect pair"));
+                taint.duplicate(
+                        InternalForm.of("Taint", taint.value()),
+                        "taints must be unique by key and effect pair");
             }
         }
     }
@@ -124,65 +131,6 @@ public final class Nodes implements Strategy {
             Field amounts = node.at("status").at(list);
             for (String name : amounts.value().propertyNames()) {
                 PodParts.amount(name, amounts.at(name));
-            }
-        }
-    }
-
-    /** Upstream checks the whole node and then the change, and taints in both. */
-    @Override
-    public void validateUpdate(Field node, ObjectNode old) {
-        validate(node);
-        validateStatusUpdate(node, old);
-    }
-
-    @Override
-    public void validateStatusUpdate(Field node, ObjectNode old) {
-        annotations(node);
-        resources(node);
-        features(node);
-        Set<JsonNode> addresses = new HashSet<>();
-        for (Field address : node.at("status").at("addresses").items()) {
-            if (!addresses.add(address.value())) {
-                address.errors()
-                        .duplicate(address.path(), InternalForm.of("NodeAddress", address.value()));
-            }
-        }
-        Field spec = node.at("spec");
-        JsonNode ranges = old.path("spec").path("podCIDRs");
-        if (!ranges.isEmpty() && !ranges.equals(spec.at("podCIDRs").value())) {
-            spec.at("podCIDRs")
-                    .forbidden("node updates may not change podCIDR except from \"\" to valid");
-        }
-        String provider = old.path("spec").path("providerID").asString("");
-        if (!provider.isEmpty() && !provider.equals(spec.at("providerID").text())) {
-            spec.at("providerID")
-                    .forbidden("node updates may not change providerID except from \"\" to valid");
-        }
-        taints(node);
-        if (!spec.at("externalID").text().equals(Trees.text(old, "spec", "externalID"))) {
-            spec.at("externalID").forbidden("may not be updated");
-        }
-    }
-
-    private static void annotations(Field node) {
-        Field annotations = node.at("metadata").at("annotations");
-        taintList(EmbeddedJson.annotation(annotations, TAINTS, "[]core.Taint"));
-        Field avoided =
-                EmbeddedJson.annotation(
-                        annotations.called(annotations.path() + ".AvoidPods"),
-                        AVOID_PODS,
-                        "v1.AvoidPods");
-        for (Field each :
-                avoided.at("preferAvoidPods").called(annotations.at(AVOID_PODS).path()).items()) {
-            Field owner = each.at("podSignature").at("podController");
-            if (!owner.set()) {
-                each.at("PodSignature").required("");
-            } else if (!owner.at("controller").flag()) {
-                each.errors()
-                        .invalid(
-                                each.path() + ".PodSignature.PodController.Controller",
-                                false,
-                                "must point to a controller");
             }
         }
     }
@@ -206,5 +154,52 @@ public final class Nodes implements Strategy {
                                 + "start with an UpperCamelCase segment, with subsequent segments separated by '/' (e.g., MyFeature or MyFeature/mySubFeature), and contain only alphanumeric characters and slashes");
             }
         }
+    }
+
+    /** Upstream checks the whole node and then the change, and taints in both. */
+    @Override
+    public void validateUpdate(Field node, ObjectNode old) {
+        validate(node);
+        validateStatusUpdate(node, old);
+    }
+
+    @Override
+    public void validateStatusUpdate(Field node, ObjectNode old) {
+        annotations(node);
+        resources(node);
+        features(node);
+        Set<JsonNode> addresses = new HashSet<>();
+        for (Field address : node.at("status").at("addresses").items()) {
+            if (!addresses.add(address.value())) {
+                address.duplicate(InternalForm.of("NodeAddress", address.value()));
+            }
+        }
+        Field spec = node.at("spec");
+        JsonNode ranges = old.path("spec").path("podCIDRs");
+        if (!ranges.isEmpty() && !ranges.equals(spec.at("podCIDRs").value())) {
+            spec.at("podCIDRs")
+                    .forbidden("node updates may not change podCIDR except from \"\" to valid");
+        }
+        String provider = old.path("spec").path("providerID").asString("");
+        if (!provider.isEmpty() && !provider.equals(spec.at("providerID").text())) {
+            spec.at("providerID")
+                    .forbidden("node updates may not change providerID except from \"\" to valid");
+        }
+        taints(node);
+        if (!spec.at("externalID").text().equals(Trees.text(old, "spec", "externalID"))) {
+            spec.at("externalID").forbidden("may not be updated");
+        }
+    }
+
+    @Override
+    public List<String> warnings(ObjectNode node, @Nullable ObjectNode old) {
+        return Field.warnings(node, whole -> warn(whole.at("spec")));
+    }
+
+    private static void warn(Field spec) {
+        if (!spec.at("externalID").empty()) {
+            spec.at("externalID").warn("this field is deprecated, and is unused by Kubernetes");
+        }
+        spec.at("podCIDRs").items().forEach(AddressWarnings::cidr);
     }
 }

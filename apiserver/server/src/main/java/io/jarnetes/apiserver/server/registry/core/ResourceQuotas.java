@@ -1,18 +1,16 @@
 package io.jarnetes.apiserver.server.registry.core;
 
-import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.core.pods.PodParts;
 import io.jarnetes.apiserver.server.registry.declaration.Declaration;
 import io.jarnetes.apiserver.server.registry.validation.Field;
-import io.jarnetes.apiserver.server.registry.validation.InternalForm;
 import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -49,22 +47,19 @@ public final class ResourceQuotas implements Strategy {
                     "requests.memory");
     private static final Set<String> CLAIMS = Set.of("persistentvolumeclaims", "requests.storage");
 
-    private static final Set<String> SCOPES =
-            Set.of(
-                    "Terminating",
-                    "NotTerminating",
-                    "BestEffort",
-                    "NotBestEffort",
-                    "PriorityClass",
-                    "VolumeAttributesClass",
-                    "CrossNamespacePodAffinity");
-    private static final Set<String> WITHOUT_VALUES =
-            Set.of(
-                    "Terminating",
-                    "NotTerminating",
-                    "BestEffort",
-                    "NotBestEffort",
-                    "CrossNamespacePodAffinity");
+    /** The scopes, each with the standard resources to which it applies. */
+    private static final Map<String, Set<String>> SCOPES =
+            Map.of(
+                    "Terminating", COMPUTE,
+                    "NotTerminating", COMPUTE,
+                    "BestEffort", Set.of("pods"),
+                    "NotBestEffort", COMPUTE,
+                    "PriorityClass", COMPUTE,
+                    "VolumeAttributesClass", CLAIMS,
+                    "CrossNamespacePodAffinity", COMPUTE);
+
+    private static final Set<String> WITH_VALUES = Set.of("PriorityClass", "VolumeAttributesClass");
+    private static final String MISAPPLIED = "unsupported scope applied to resource";
 
     private ResourceQuotas() {}
 
@@ -72,64 +67,22 @@ public final class ResourceQuotas implements Strategy {
     public void validate(Field quota) {
         Field spec = quota.at("spec");
         amounts(spec.at("hard"));
-        Set<String> limited = new TreeSet<>(spec.at("hard").entries().keySet());
-        scopes(spec, limited);
+        List<String> limited =
+                spec.at("hard").value().propertyNames().stream()
+                        .filter(ResourceQuotas::standard)
+                        .toList();
+        scopes(spec.at("scopes"), limited);
         selector(spec, limited);
     }
 
-    @Override
-    public void validateUpdate(Field quota, ObjectNode old) {
-        validate(quota);
-        Field scopes = quota.at("spec").at("scopes");
-        Set<String> before = new HashSet<>(Trees.texts(old.path("spec").path("scopes")));
-        if (!before.equals(new HashSet<>(Trees.texts(scopes.value())))) {
-            scopes.invalid(Field.IMMUTABLE);
-        }
-    }
-
-    @Override
-    public void validateStatusUpdate(Field quota, ObjectNode old) {
-        amounts(quota.at("status").at("hard"));
-        amounts(quota.at("status").at("used"));
-    }
-
-    private static void amounts(Field list) {
-        list.entries()
-                .forEach((name, amount) -> {
-                    PodParts.resource(name, amount.path(), amount.errors());
-                    if (!name.contains("/") && !standard(name)) {
-                        amount.errors()
-                                .invalid(
-                                        amount.path(),
-                                        name,
-                                        "must be a standard resource for quota");
-                    }
-                    PodParts.amount(name, amount);
-                });
-    }
-
-    private static void scopes(Field spec, Set<String> limited) {
-        Field scopes = spec.at("scopes");
-        Set<String> seen = new HashSet<>();
-        for (String scope : Trees.texts(scopes.value())) {
-            if (!SCOPES.contains(scope)) {
-                scopes.invalid("unsupported scope");
+    private static void amounts(Field amounts) {
+        for (String name : amounts.entries().keySet()) {
+            Field amount = amounts.key(name);
+            PodParts.resource(name, amount);
+            if (!name.contains("/") && !standard(name)) {
+                amount.invalid(name, "must be a standard resource for quota");
             }
-            for (String resource : limited) {
-                if (standard(resource) && !covers(scope, resource)) {
-                    scopes.invalid("unsupported scope applied to resource");
-                }
-            }
-            seen.add(scope);
-        }
-        conflicts(scopes, scopes, seen);
-    }
-
-    private static void conflicts(Field at, Field scopes, Set<String> seen) {
-        for (String scope : List.of("BestEffort", "Terminating")) {
-            if (seen.contains(scope) && seen.contains("Not" + scope)) {
-                scopes.called(at.path()).invalid("conflicting scopes");
-            }
+            PodParts.amount(name, amount);
         }
     }
 
@@ -140,51 +93,52 @@ public final class ResourceQuotas implements Strategy {
                 || resource.startsWith("requests.hugepages-");
     }
 
-    private static boolean covers(String scope, String resource) {
-        return switch (scope) {
-            case "BestEffort" -> resource.equals("pods");
-            case "VolumeAttributesClass" -> CLAIMS.contains(resource);
-            case "Terminating",
-                    "NotTerminating",
-                    "NotBestEffort",
-                    "PriorityClass",
-                    "CrossNamespacePodAffinity" ->
-                    COMPUTE.contains(resource);
-            default -> true;
-        };
-    }
-
-    private static void selector(Field spec, Set<String> limited) {
-        Field terms = spec.at("scopeSelector").at("matchExpressions");
-        Set<String> seen = new HashSet<>();
-        for (Field term : terms.items()) {
-            String scope = term.at("scopeName").text();
-            if (!SCOPES.contains(scope)) {
-                term.at("scopeName")
-                        .called(terms.path() + ".scopeName")
-                        .invalid("unsupported scope");
+    private static void scopes(Field scopes, List<String> limited) {
+        for (String scope : scopes.texts()) {
+            if (!SCOPES.containsKey(scope)) {
+                scopes.invalid("unsupported scope");
             }
-            for (String resource : limited) {
-                if (standard(resource) && !covers(scope, resource)) {
-                    terms.errors()
-                            .add(
-                                    FieldError.invalid(
-                                            terms.path(),
-                                            InternalForm.of(
-                                                    "ScopeSelector",
-                                                    spec.at("scopeSelector").value()),
-                                            "unsupported scope applied to resource"));
-                }
-            }
-            operator(term, terms.path(), WITHOUT_VALUES.contains(scope));
-            seen.add(scope);
+            uncovered(scope, limited).forEach(_ -> scopes.invalid(MISAPPLIED));
         }
-        conflicts(terms, spec.at("scopes"), seen);
+        conflicts(scopes, scopes.texts());
     }
 
-    private static void operator(Field term, String path, boolean alone) {
-        Field operator = term.at("operator").called(path + ".operator");
-        Field values = term.at("values").called(path + ".values");
+    private static List<String> uncovered(String scope, List<String> resources) {
+        Set<String> covered = SCOPES.get(scope);
+        return resources.stream()
+                .filter(each -> covered != null && !covered.contains(each))
+                .toList();
+    }
+
+    private static void conflicts(Field blamed, List<String> scopes) {
+        for (String scope : List.of("BestEffort", "Terminating")) {
+            if (scopes.contains(scope) && scopes.contains("Not" + scope)) {
+                blamed.invalid("conflicting scopes");
+            }
+        }
+    }
+
+    private static void selector(Field spec, List<String> limited) {
+        Field terms = spec.at("scopeSelector").at("matchExpressions");
+        Field selector = spec.at("scopeSelector").called(terms.path());
+        List<String> scopes = new ArrayList<>();
+        for (JsonNode each : terms.value()) {
+            // Upstream's paths have no index here.
+            Field term = terms.holding(each);
+            String scope = term.at("scopeName").text();
+            if (!SCOPES.containsKey(scope)) {
+                term.at("scopeName").invalid("unsupported scope");
+            }
+            uncovered(scope, limited).forEach(_ -> selector.invalidAs("ScopeSelector", MISAPPLIED));
+            operator(term, SCOPES.containsKey(scope) && !WITH_VALUES.contains(scope));
+            scopes.add(scope);
+        }
+        conflicts(spec.at("scopes").called(terms.path()), scopes);
+    }
+
+    private static void operator(Field term, boolean alone) {
+        Field operator = term.at("operator");
+        Field values = term.at("values");
         if (alone && !operator.text().equals("Exists")) {
             operator.invalid(
                     "must be 'Exists' when scope is any of ResourceQuotaScopeTerminating,"
@@ -209,6 +163,22 @@ public final class ResourceQuotas implements Strategy {
             }
             default -> operator.invalid("not a valid selector operator");
         }
+    }
+
+    @Override
+    public void validateUpdate(Field quota, ObjectNode old) {
+        validate(quota);
+        Field scopes = quota.at("spec").at("scopes");
+        Set<String> before = new HashSet<>(Trees.texts(old.path("spec").path("scopes")));
+        if (!before.equals(new HashSet<>(scopes.texts()))) {
+            scopes.invalid(Field.IMMUTABLE);
+        }
+    }
+
+    @Override
+    public void validateStatusUpdate(Field quota, ObjectNode old) {
+        amounts(quota.at("status").at("hard"));
+        amounts(quota.at("status").at("used"));
     }
 
     /** Warns of a new quota that allows more requests than limits. */

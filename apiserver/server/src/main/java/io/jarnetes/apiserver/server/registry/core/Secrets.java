@@ -1,7 +1,5 @@
 package io.jarnetes.apiserver.server.registry.core;
 
-import io.jarnetes.apiserver.server.errors.FieldError;
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.declaration.Declaration;
@@ -10,7 +8,6 @@ import io.jarnetes.apiserver.server.registry.validation.EmbeddedJson;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
-import io.jarnetes.kubemodel.syntax.NameRules;
 import io.jarnetes.text.pem.KeyMatch;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -29,15 +26,7 @@ public final class Secrets implements Strategy {
                     .selectors(FieldLabels.of("type"))
                     .strategy(_ -> new Secrets());
 
-    private static final int MAX_BYTES = 1024 * 1024;
-
-    /** Keys that the data of a type must have. */
-    private static final Map<String, List<String>> REQUIRED =
-            Map.of(
-                    "kubernetes.io/dockercfg", List.of(".dockercfg"),
-                    "kubernetes.io/dockerconfigjson", List.of(".dockerconfigjson"),
-                    "kubernetes.io/ssh-auth", List.of("ssh-privatekey"),
-                    "kubernetes.io/tls", List.of("tls.crt", "tls.key"));
+    private static final String ACCOUNT_NAME = "kubernetes.io/service-account.name";
 
     @Override
     public void prepareForCreate(RequestContext context, ObjectNode secret) {
@@ -66,42 +55,52 @@ public final class Secrets implements Strategy {
     }
 
     @Override
-    public void validate(Field whole) {
-        ObjectNode secret = (ObjectNode) whole.value();
-        FieldErrors errors = whole.errors();
-        long bytes = 0;
-        for (Map.Entry<String, JsonNode> each : secret.path("data").properties()) {
-            errors.invalid(
-                    "data[" + each.getKey() + "]",
-                    each.getKey(),
-                    NameRules.configMapKey(each.getKey()));
-            bytes += decodedBytes(each.getValue().asString(""));
+    public void validate(Field secret) {
+        Field data = secret.at("data");
+        if (DataRules.encoded(data) > DataRules.MAX_BYTES) {
+            data.tooLong(DataRules.MAX_BYTES);
         }
-        if (bytes > MAX_BYTES) {
-            errors.add(FieldError.tooLong("data", MAX_BYTES));
-        }
-        String type = secret.path("type").asString("");
-        if (type.equals("kubernetes.io/service-account-token")
-                && Meta.annotations(secret)
-                        .getOrDefault("kubernetes.io/service-account.name", "")
-                        .isEmpty()) {
-            errors.required("metadata.annotations[kubernetes.io/service-account.name]", "");
-        }
-        if (type.equals("kubernetes.io/basic-auth")
-                && !secret.path("data").has("username")
-                && !secret.path("data").has("password")) {
-            errors.required("data[username]", "");
-            errors.required("data[password]", "");
-        }
-        for (String key : REQUIRED.getOrDefault(type, List.of())) {
-            boolean empty = secret.path("data").path(key).asString("").isEmpty();
-            boolean mayBeEmpty = !type.equals("kubernetes.io/ssh-auth");
-            if (mayBeEmpty ? !secret.path("data").has(key) : empty) {
-                errors.required("data[" + key + "]", "");
-            } else if (key.startsWith(".docker")) {
-                json(secret.path("data").path(key), "data[" + key + "]", errors);
+        switch (secret.at("type").text()) {
+            case "kubernetes.io/service-account-token" ->
+                    secret.at("metadata").at("annotations").key(ACCOUNT_NAME).needed();
+            case "kubernetes.io/dockercfg" -> json(data.key(".dockercfg"));
+            case "kubernetes.io/dockerconfigjson" -> json(data.key(".dockerconfigjson"));
+            case "kubernetes.io/basic-auth" -> {
+                if (!data.value().has("username") && !data.value().has("password")) {
+                    data.key("username").required("");
+                    data.key("password").required("");
+                }
             }
+            case "kubernetes.io/ssh-auth" -> data.key("ssh-privatekey").needed();
+            case "kubernetes.io/tls" -> {
+                present(data.key("tls.crt"));
+                present(data.key("tls.key"));
+            }
+            default -> {}
         }
+    }
+
+    /** Requires a key, whose value may be empty. */
+    private static boolean present(Field value) {
+        if (value.value().isMissingNode()) {
+            value.required("");
+            return false;
+        }
+        return true;
+    }
+
+    private static void json(Field base64) {
+        if (present(base64)) {
+            byte[] text = Base64.getDecoder().decode(base64.text());
+            base64.invalid("<secret contents redacted>", EmbeddedJson.complaintsAsMap(text));
+        }
+    }
+
+    @Override
+    public void validateUpdate(Field secret, ObjectNode old) {
+        secret.at("type").unchanged(old.path("type"));
+        DataRules.immutable(secret, old, List.of("data"));
+        validate(secret);
     }
 
     @Override
@@ -117,27 +116,5 @@ public final class Secrets implements Strategy {
     private static String text(JsonNode data, String key) {
         byte[] bytes = Base64.getDecoder().decode(data.path(key).asString(""));
         return new String(bytes, StandardCharsets.ISO_8859_1);
-    }
-
-    private static void json(JsonNode base64, String at, FieldErrors errors) {
-        byte[] text = Base64.getDecoder().decode(base64.asString(""));
-        errors.invalid(at, "<secret contents redacted>", EmbeddedJson.complaintsAsMap(text));
-    }
-
-    /** The number of bytes that a text in Base64 stands for. */
-    static long decodedBytes(String base64) {
-        int padding = base64.indexOf('=', Math.max(0, base64.length() - 2));
-        return (padding < 0 ? base64.length() : padding) * 3L / 4;
-    }
-
-    @Override
-    public void validateUpdate(Field whole, ObjectNode old) {
-        ObjectNode secret = (ObjectNode) whole.value();
-        FieldErrors errors = whole.errors();
-        if (!secret.path("type").asString("").equals(old.path("type").asString(""))) {
-            errors.invalid("type", secret.path("type"), "field is immutable");
-        }
-        Immutability.check(secret, old, List.of("data"), errors);
-        validate(whole);
     }
 }

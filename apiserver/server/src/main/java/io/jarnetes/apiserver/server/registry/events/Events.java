@@ -2,7 +2,6 @@ package io.jarnetes.apiserver.server.registry.events;
 
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.core.CoreEvents;
-import io.jarnetes.apiserver.server.registry.core.EventRules;
 import io.jarnetes.apiserver.server.registry.declaration.Declaration;
 import io.jarnetes.apiserver.server.registry.generic.KindTraits.Dependents;
 import io.jarnetes.apiserver.server.registry.validation.Field;
@@ -59,30 +58,39 @@ public final class Events implements Strategy {
 
     @Override
     public void validate(Field event) {
-        EventRules.common(event, "reportingController");
-        series(event);
+        CoreEvents.common(event, "reportingController");
+        event.at("series").whenSet(Events::series);
         if (!event.at("eventTime").set()) {
             event.at("eventTime").required("");
         }
         String type = event.at("type").text();
         if (!type.equals("Normal") && !type.equals("Warning")) {
-            event.errors().invalid("type", "", "has invalid value: " + type);
+            event.at("type").invalid("", "has invalid value: " + type);
         }
         for (String field : OLD_FIELDS) {
             Field old = event.at(field);
             boolean there =
                     old.value().isObject() ? !old.empty() : old.set() && !old.text().equals("0");
             if (there) {
-                event.errors().invalid(field, "", "needs to be unset");
+                old.invalid("", "needs to be unset");
             }
+        }
+    }
+
+    private static void series(Field series) {
+        if (series.at("count").number() < MIN_SERIES) {
+            series.at("count").invalid("", "should be at least " + MIN_SERIES);
+        }
+        if (!series.at("lastObservedTime").set()) {
+            series.at("lastObservedTime").required("");
         }
     }
 
     @Override
     public void validateUpdate(Field event, ObjectNode old) {
-        EventRules.common(event, "reportingController");
+        CoreEvents.common(event, "reportingController");
         if (!Semantic.equalIn("series", event.value(), old)) {
-            series(event);
+            event.at("series").whenSet(Events::series);
         }
         for (String field : FIXED) {
             switch (field) {
@@ -96,18 +104,5 @@ public final class Events implements Strategy {
                 .called("reportingController")
                 .unchanged(old.path("reportingComponent"));
         event.at("reportingInstance").unchanged(old.path("reportingInstance"));
-    }
-
-    private static void series(Field event) {
-        Field series = event.at("series");
-        if (!series.set()) {
-            return;
-        }
-        if (series.at("count").number() < MIN_SERIES) {
-            event.errors().invalid("series.count", "", "should be at least " + MIN_SERIES);
-        }
-        if (!series.at("lastObservedTime").set()) {
-            series.at("lastObservedTime").required("");
-        }
     }
 }
