@@ -53,20 +53,18 @@ record CustomStrategy(CustomVersion version, EmbeddedObjects embedded, BooleanSu
     }
 
     @Override
-    public void validate(Field whole) {
-        ObjectNode object = (ObjectNode) whole.value();
-        FieldErrors errors = whole.errors();
-        whole(object, null, errors);
+    public void validate(Field object) {
+        validateWhole(object, null);
     }
 
     @Override
-    public void validateUpdate(Field whole, ObjectNode old) {
-        ObjectNode object = (ObjectNode) whole.value();
-        FieldErrors errors = whole.errors();
-        whole(object, old, errors);
+    public void validateUpdate(Field object, ObjectNode old) {
+        validateWhole(object, old);
     }
 
-    private void whole(ObjectNode object, @Nullable ObjectNode old, FieldErrors errors) {
+    private void validateWhole(Field whole, @Nullable ObjectNode old) {
+        ObjectNode object = (ObjectNode) whole.value();
+        FieldErrors errors = whole.errors();
         SchemaValidation.validate(object, old, version.schema(), "", errors);
         if (version.scale() != null) {
             ScaleValues.validate(object, version.scale(), errors);

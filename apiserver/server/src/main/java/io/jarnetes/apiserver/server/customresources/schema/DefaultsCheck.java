@@ -7,6 +7,7 @@ import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.apiextensions.Keywords;
 import io.jarnetes.apiserver.server.registry.declaration.SchemaCheck;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
 import java.util.function.Function;
@@ -21,21 +22,19 @@ import tools.jackson.databind.node.ObjectNode;
 public final class DefaultsCheck {
 
     private final EmbeddedObjects embedded;
-    private final FieldErrors errors;
     private final Budget budget = new Budget(Budget.OBJECT);
 
-    private DefaultsCheck(EmbeddedObjects embedded, FieldErrors errors) {
+    private DefaultsCheck(EmbeddedObjects embedded) {
         this.embedded = embedded;
-        this.errors = errors;
     }
 
     /**
      * @param codec knows the built-in kinds
      */
     public static SchemaCheck with(TreeCodec codec) {
-        return (schema, at, errors) ->
-                new DefaultsCheck(new EmbeddedObjects(codec), errors)
-                        .visit(asEmbedded(schema), at, null);
+        return schema ->
+                new DefaultsCheck(new EmbeddedObjects(codec))
+                        .visit(asEmbedded(schema.value()), schema, null);
     }
 
     /** A default at the root is a whole object, so it has to meet the rules for embedded ones. */
@@ -48,21 +47,22 @@ public final class DefaultsCheck {
     /**
      * Checks a node and those below. As upstream, it doesn't visit the values of maps.
      *
+     * @param declared the same node in the definition
      * @param inMetadata puts a value of this node into an object, if the node belongs to that
      *     object's type or metadata; otherwise null
      */
     private void visit(
             StructuralSchema schema,
-            String at,
+            Field declared,
             @Nullable Function<JsonNode, ObjectNode> inMetadata) {
         Function<JsonNode, ObjectNode> around = schema.resource() ? null : inMetadata;
         if (schema.defaultValue() != null) {
-            value(schema.defaultValue().deepCopy(), schema, at + ".default", around);
+            value(schema.defaultValue().deepCopy(), schema, declared.at("default"), around);
         }
         if (schema.items() != null) {
             visit(
                     schema.items(),
-                    at + ".items",
+                    declared.at("items"),
                     around == null ? null : item -> around.apply(Trees.array().add(item)));
         }
         schema.properties()
@@ -73,7 +73,7 @@ public final class DefaultsCheck {
                             around == null ? null : parent.andThen(around);
                     visit(
                             field,
-                            at + ".properties[" + name + "]",
+                            declared.at("properties").key(name),
                             schema.isTypeOrMetadata(name) ? parent : below);
                 });
     }
@@ -82,8 +82,9 @@ public final class DefaultsCheck {
     private void value(
             JsonNode value,
             StructuralSchema schema,
-            String at,
+            Field declared,
             @Nullable Function<JsonNode, ObjectNode> inMetadata) {
+        String at = declared.path();
         FieldErrors found = new FieldErrors();
         if (inMetadata != null) {
             ObjectNode object = Trees.object().put("apiVersion", "v1").put("kind", "Any");
@@ -93,7 +94,7 @@ public final class DefaultsCheck {
                         at, value, "must result in valid metadata: " + Aggregate.text(invalid));
             }
         } else if (!Pruning.keepsAll(value, schema)) {
-            errors.invalid(at, value, "must not have unknown fields");
+            declared.invalid(value, "must not have unknown fields");
         }
         embedded.normalize(value, schema, at, found);
         if (found.isEmpty()) {
@@ -105,6 +106,6 @@ public final class DefaultsCheck {
         if (found.isEmpty()) {
             RuleCheck.validateDefault(value, schema, at, budget, found);
         }
-        found.all().forEach(errors::add);
+        found.all().forEach(declared.errors()::add);
     }
 }

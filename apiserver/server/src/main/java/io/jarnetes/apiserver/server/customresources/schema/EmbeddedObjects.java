@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * The rules for objects inside a custom resource ({@code x-kubernetes-embedded-resource}). Their
@@ -121,7 +122,8 @@ public record EmbeddedObjects(TreeCodec codec) {
         if (version.indexOf('/') != version.lastIndexOf('/')) {
             errors.invalid("apiVersion", version, "unexpected GroupVersion string: " + version);
         }
-        DefinitionNames.kind(text(object, "kind", errors), "kind", errors);
+        DefinitionNames.kind(
+                new Field(StringNode.valueOf(text(object, "kind", errors)), "kind", errors));
         if (object.has(METADATA)) {
             metadata(object.get(METADATA), errors);
         }

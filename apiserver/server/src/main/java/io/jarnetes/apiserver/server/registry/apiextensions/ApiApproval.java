@@ -1,11 +1,11 @@
 package io.jarnetes.apiserver.server.registry.apiextensions;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
-import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.apiserver.server.registry.validation.Field;
+import io.jarnetes.kubemodel.Trees;
 import java.net.URI;
 import java.net.URISyntaxException;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Whether the Kubernetes project has approved a definition. Groups below {@code k8s.io} and {@code
@@ -21,7 +21,7 @@ public record ApiApproval(boolean approved, String reason, String message) {
     private static final String SEE = ", see https://github.com/kubernetes/enhancements/pull/1111";
 
     /** Null for groups that anybody may use. */
-    public static @Nullable ApiApproval of(ObjectNode definition) {
+    public static @Nullable ApiApproval of(JsonNode definition) {
         String group = "." + definition.path("spec").path("group").asString("");
         if (!group.endsWith(".k8s.io") && !group.endsWith(".kubernetes.io")) {
             return null;
@@ -43,8 +43,8 @@ public record ApiApproval(boolean approved, String reason, String message) {
                                 + SEE);
     }
 
-    private static String text(ObjectNode definition) {
-        return Meta.annotations(definition).getOrDefault(ANNOTATION, "");
+    private static String text(JsonNode definition) {
+        return Trees.text(definition, "metadata", "annotations", ANNOTATION);
     }
 
     private static boolean isUrl(String text) {
@@ -57,16 +57,16 @@ public record ApiApproval(boolean approved, String reason, String message) {
     }
 
     /** Checks the approval. A definition that was stored without one may stay so. */
-    static void validate(ObjectNode definition, @Nullable ObjectNode old, FieldErrors errors) {
-        ApiApproval state = of(definition);
-        if (state == null || old != null && text(old).equals(text(definition))) {
+    static void validate(Field definition, @Nullable JsonNode old) {
+        ApiApproval state = of(definition.value());
+        Field annotation = definition.at("metadata").at("annotations").key(ANNOTATION);
+        if (state == null || old != null && text(old).equals(annotation.text())) {
             return;
         }
-        String field = "metadata.annotations[" + ANNOTATION + "]";
         if (state.reason.equals("MissingAnnotation")) {
-            errors.required(field, state.message);
+            annotation.required(state.message);
         } else if (state.reason.equals("InvalidAnnotation")) {
-            errors.invalid(field, text(definition), state.message);
+            annotation.invalid(state.message);
         }
     }
 }

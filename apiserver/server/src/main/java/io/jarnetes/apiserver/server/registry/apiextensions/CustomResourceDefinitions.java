@@ -1,6 +1,5 @@
 package io.jarnetes.apiserver.server.registry.apiextensions;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.declaration.Declaration;
@@ -67,16 +66,11 @@ public final class CustomResourceDefinitions implements Strategy {
      * in each.
      */
     private static void noteStoredVersion(ObjectNode definition) {
-        ObjectNode status = Trees.child(definition, "status");
-        ArrayNode stored =
-                status.get("storedVersions") instanceof ArrayNode present
-                        ? present
-                        : status.putArray("storedVersions");
+        ArrayNode stored = Trees.children(Trees.child(definition, "status"), "storedVersions");
         for (JsonNode version : definition.path("spec").path("versions")) {
-            String name = version.path("name").asString("");
-            boolean known = stored.valueStream().anyMatch(each -> each.asString("").equals(name));
-            if (version.path("storage").asBoolean(false)) {
-                if (!known) {
+            if (Trees.flag(version, "storage")) {
+                String name = Trees.text(version, "name");
+                if (!Trees.texts(stored).contains(name)) {
                     stored.add(name);
                 }
                 return;
@@ -85,25 +79,23 @@ public final class CustomResourceDefinitions implements Strategy {
     }
 
     @Override
-    public void validate(Field whole) {
-        ObjectNode definition = (ObjectNode) whole.value();
-        FieldErrors errors = whole.errors();
-        DefinitionRules.validate(definition, null, defaults, errors);
+    public void validate(Field definition) {
+        DefinitionRules.validate(definition, null, defaults);
     }
 
     @Override
-    public void validateUpdate(Field whole, ObjectNode old) {
-        ObjectNode definition = (ObjectNode) whole.value();
-        FieldErrors errors = whole.errors();
-        DefinitionRules.validate(definition, old, defaults, errors);
-        DefinitionRules.validateUpdate(definition, old, errors);
+    public void validateUpdate(Field definition, ObjectNode old) {
+        DefinitionRules.validate(definition, old, defaults);
+        DefinitionRules.validateUpdate(definition, old);
     }
 
+    /** Names that the spec has were checked there. */
     @Override
-    public void validateStatusUpdate(Field whole, ObjectNode old) {
-        ObjectNode definition = (ObjectNode) whole.value();
-        FieldErrors errors = whole.errors();
-        DefinitionRules.validateStatus(definition, errors);
+    public void validateStatusUpdate(Field definition, ObjectNode old) {
+        Field accepted = definition.at("status").at("acceptedNames");
+        if (!accepted.value().equals(definition.at("spec").at("names").value())) {
+            DefinitionNames.check(accepted);
+        }
     }
 
     @Override
@@ -123,16 +115,10 @@ public final class CustomResourceDefinitions implements Strategy {
             finalizers.add(CLEANUP);
             Meta.setFinalizers(definition, finalizers);
         }
-        ObjectNode status = Trees.child(definition, "status");
-        ArrayNode conditions =
-                status.get("conditions") instanceof ArrayNode present
-                        ? present
-                        : status.putArray("conditions");
-        boolean marked =
-                conditions
-                        .valueStream()
-                        .anyMatch(each -> each.path("type").asString("").equals("Terminating"));
-        if (!marked) {
+        ArrayNode conditions = Trees.children(Trees.child(definition, "status"), "conditions");
+        if (conditions
+                .valueStream()
+                .noneMatch(each -> Trees.text(each, "type").equals("Terminating"))) {
             conditions
                     .addObject()
                     .put("type", "Terminating")

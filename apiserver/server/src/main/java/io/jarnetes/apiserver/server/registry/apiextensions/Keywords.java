@@ -1,7 +1,6 @@
 package io.jarnetes.apiserver.server.registry.apiextensions;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
-import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,27 +56,31 @@ public final class Keywords {
                 };
     }
 
+    static boolean has(Field schema, String keyword) {
+        return has(schema.value(), keyword);
+    }
+
     /** Whether a schema has no keywords but these. */
-    static boolean hasOnly(JsonNode schema, String... keywords) {
-        return schema.propertyNames().stream()
+    static boolean hasOnly(Field schema, String... keywords) {
+        return schema.value().propertyNames().stream()
                 .allMatch(name -> List.of(keywords).contains(name) || !has(schema, name));
     }
 
-    /** The schemas that the same value is checked against, by their step, such as {@code .not}. */
-    static Map<String, JsonNode> conditions(JsonNode schema) {
-        Map<String, JsonNode> found = new LinkedHashMap<>();
+    /** The schemas that the same value is checked against, by their step, such as {@code not}. */
+    static Map<String, Field> conditions(Field schema) {
+        Map<String, Field> found = new LinkedHashMap<>();
         single(schema, "not", found);
         for (String keyword : List.of("allOf", "oneOf", "anyOf")) {
-            for (int i = 0; i < schema.path(keyword).size(); i++) {
-                found.put("." + keyword + "[" + i + "]", schema.path(keyword).path(i));
+            for (int i = 0; i < schema.at(keyword).size(); i++) {
+                found.put(keyword + "[" + i + "]", schema.at(keyword).item(i));
             }
         }
         return found;
     }
 
-    /** The schemas of a value's parts, by their step, such as {@code .properties[a]}. */
-    static Map<String, JsonNode> parts(JsonNode schema) {
-        Map<String, JsonNode> found = new LinkedHashMap<>();
+    /** The schemas of a value's parts, by their step, such as {@code properties[a]}. */
+    static Map<String, Field> parts(Field schema) {
+        Map<String, Field> found = new LinkedHashMap<>();
         single(schema, ADDITIONAL, found);
         named(schema, "properties", found);
         single(schema, "items", found);
@@ -85,46 +88,39 @@ public final class Keywords {
     }
 
     /** All schemas that are directly inside this one, by their step. */
-    static Map<String, JsonNode> nested(JsonNode schema) {
-        Map<String, JsonNode> found = parts(schema);
+    static Map<String, Field> nested(Field schema) {
+        Map<String, Field> found = parts(schema);
         found.putAll(conditions(schema));
         named(schema, "definitions", found);
         return found;
     }
 
     /** Visits a schema and all that are inside it. */
-    static void walk(JsonNode schema, Consumer<JsonNode> visitor) {
+    static void walk(Field schema, Consumer<Field> visitor) {
         visitor.accept(schema);
-        for (JsonNode each : nested(schema).values()) {
+        for (Field each : nested(schema).values()) {
             walk(each, visitor);
         }
     }
 
-    private static void single(JsonNode schema, String keyword, Map<String, JsonNode> found) {
-        if (schema.path(keyword).isObject()) {
-            found.put("." + keyword, schema.path(keyword));
+    private static void single(Field schema, String keyword, Map<String, Field> found) {
+        if (schema.at(keyword).value().isObject()) {
+            found.put(keyword, schema.at(keyword));
         }
     }
 
-    private static void named(JsonNode schema, String keyword, Map<String, JsonNode> found) {
-        for (Map.Entry<String, JsonNode> each : schema.path(keyword).properties()) {
-            found.put("." + keyword + "[" + each.getKey() + "]", each.getValue());
+    private static void named(Field schema, String keyword, Map<String, Field> found) {
+        for (String name : schema.at(keyword).value().propertyNames()) {
+            found.put(keyword + "[" + name + "]", schema.at(keyword).key(name));
         }
     }
 
     /** Reports a keyword that is missing, or has another text than the wanted one. */
-    static void require(
-            JsonNode schema,
-            String keyword,
-            String wanted,
-            String why,
-            String at,
-            FieldErrors errors) {
-        String found = Trees.text(schema, keyword);
-        if (found.isEmpty()) {
-            errors.required(at + "." + keyword, "must be " + wanted + " if " + why);
-        } else if (!found.equals(wanted)) {
-            errors.invalid(at + "." + keyword, found, "must be " + wanted + " if " + why);
+    static void require(Field keyword, String wanted, String why) {
+        if (keyword.empty()) {
+            keyword.required("must be " + wanted + " if " + why);
+        } else if (!keyword.text().equals(wanted)) {
+            keyword.invalid("must be " + wanted + " if " + why);
         }
     }
 }

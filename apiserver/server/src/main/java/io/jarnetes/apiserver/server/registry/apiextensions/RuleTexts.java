@@ -1,7 +1,6 @@
 package io.jarnetes.apiserver.server.registry.apiextensions;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
-import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 
@@ -10,65 +9,54 @@ final class RuleTexts {
 
     private static final List<String> REASONS =
             List.of(
-                    "FieldValueRequired",
-                    "FieldValueInvalid",
+                    "FieldValueDuplicate",
                     "FieldValueForbidden",
-                    "FieldValueDuplicate");
+                    "FieldValueInvalid",
+                    "FieldValueRequired");
 
     private RuleTexts() {}
 
-    /**
-     * Checks the rules of one schema.
-     *
-     * @param at the schema's path
-     */
-    static void check(JsonNode schema, String at, FieldErrors errors) {
-        int index = 0;
-        for (JsonNode rule : schema.path("x-kubernetes-validations")) {
-            String here = at + ".x-kubernetes-validations[" + index++ + "]";
-            texts(rule, here, errors);
-            String reason = Trees.text(rule, "reason");
-            if (rule.hasNonNull("reason") && !REASONS.contains(reason)) {
-                errors.notSupported(here + ".reason", reason, REASONS.stream().sorted().toList());
-            }
-            fieldPath(rule, schema, here + ".fieldPath", errors);
+    /** Checks the rules of one schema. */
+    static void check(Field schema) {
+        for (Field rule : schema.at(Keywords.RULES).items()) {
+            texts(rule);
+            rule.at("reason").supported(REASONS);
+            fieldPath(rule.at("fieldPath"), schema.value());
         }
     }
 
-    private static void texts(JsonNode rule, String at, FieldErrors errors) {
-        String text = Trees.text(rule, "rule").strip();
-        String message = Trees.text(rule, "message");
+    private static void texts(Field rule) {
+        String text = rule.at("rule").text().strip();
+        Field message = rule.at("message");
         if (text.isEmpty()) {
-            errors.required(at + ".rule", "rule is not specified");
-        } else if (!message.isEmpty() && message.isBlank()) {
-            errors.invalid(at + ".message", message, "must be non-empty if specified");
-        } else if (breaksLine(message.strip())) {
-            errors.invalid(at + ".message", message, "must not contain line breaks");
-        } else if (breaksLine(text) && message.isBlank()) {
-            errors.required(
-                    at + ".message", "message must be specified if rule contains line breaks");
+            rule.at("rule").required("rule is not specified");
+        } else if (onlySpaces(message)) {
+            message.invalid("must be non-empty if specified");
+        } else if (breaksLine(message.text().strip())) {
+            message.invalid("must not contain line breaks");
+        } else if (breaksLine(text) && message.empty()) {
+            message.required("message must be specified if rule contains line breaks");
         }
-        String expression = Trees.text(rule, "messageExpression");
-        if (!expression.isEmpty() && expression.isBlank()) {
-            errors.required(
-                    at + ".messageExpression", "messageExpression must be non-empty if specified");
+        Field expression = rule.at("messageExpression");
+        if (onlySpaces(expression)) {
+            expression.required("messageExpression must be non-empty if specified");
         }
     }
 
-    private static void fieldPath(JsonNode rule, JsonNode schema, String at, FieldErrors errors) {
-        String path = Trees.text(rule, "fieldPath");
-        if (path.isEmpty()) {
-            return;
+    private static void fieldPath(Field path, JsonNode schema) {
+        if (onlySpaces(path)) {
+            path.invalid("must be non-empty if specified");
         }
-        if (path.isBlank()) {
-            errors.invalid(at, path, "must be non-empty if specified");
+        if (breaksLine(path.text())) {
+            path.invalid("must not contain line breaks");
         }
-        if (breaksLine(path)) {
-            errors.invalid(at, path, "must not contain line breaks");
+        if (!FieldPath.resolve(path.text(), schema, true).error().isEmpty()) {
+            path.invalid("must be a valid path");
         }
-        if (!FieldPath.resolve(path, schema, true).error().isEmpty()) {
-            errors.invalid(at, path, "must be a valid path");
-        }
+    }
+
+    private static boolean onlySpaces(Field text) {
+        return !text.empty() && text.text().isBlank();
     }
 
     private static boolean breaksLine(String text) {

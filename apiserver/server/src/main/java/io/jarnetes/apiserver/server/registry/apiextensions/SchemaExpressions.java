@@ -6,7 +6,7 @@ import io.jarnetes.apiserver.server.cel.compile.Checked;
 import io.jarnetes.apiserver.server.cel.types.DeclaredType;
 import io.jarnetes.apiserver.server.cel.types.SchemaTypes;
 import io.jarnetes.apiserver.server.errors.FieldError;
-import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,7 +22,6 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class SchemaExpressions {
 
-    private static final String FIELD = "x-kubernetes-validations";
     private static final String SELF = "self";
     private static final String OLD_SELF = "oldSelf";
 
@@ -37,58 +36,57 @@ final class SchemaExpressions {
 
     private static final int MOST_NAMED = 4;
 
+    private static final String CONTRIBUTED =
+            "contributed to estimated rule cost total exceeding cost limit for entire OpenAPIv3"
+                    + " schema";
+    private static final String NO_TYPE =
+            "internal error: failed to construct type information for x-kubernetes-validations"
+                    + " rules: unable to convert structural schema to CEL declarations";
+
     /**
-     * The position of a schema.
+     * A schema with its position.
      *
      * @param times how many values of it an object can have; {@link Long#MAX_VALUE} if nothing
      *     limits them
      * @param lost the path of the outermost part in which an update can't match new values with old
      *     ones; empty for none
      */
-    private record Place(String path, long times, String lost, boolean resource) {
+    private record Place(Field schema, long times, String lost, boolean resource) {
 
-        Place child(String step, JsonNode schema, long factor, boolean correlates) {
+        Place child(Field part, long factor, boolean correlates) {
             return new Place(
-                    path + step,
+                    part,
                     times == Long.MAX_VALUE || factor == Long.MAX_VALUE
                             ? Long.MAX_VALUE
                             : product(times, factor),
-                    lost.isEmpty() && !correlates ? path : lost,
-                    schema.path("x-kubernetes-embedded-resource").asBoolean(false));
+                    lost.isEmpty() && !correlates ? schema.path() : lost,
+                    part.at(Keywords.EMBEDDED).flag());
         }
     }
 
-    private record Expensive(String path, long cost) {}
+    private record Expensive(Field expression, long cost) {}
 
-    private final FieldErrors errors;
     private final List<Expensive> expensive = new ArrayList<>();
     private long total;
 
-    private SchemaExpressions(FieldErrors errors) {
-        this.errors = errors;
-    }
+    private SchemaExpressions() {}
 
     /** Checks the expressions of a schema that has no other errors. */
-    static void check(JsonNode schema, String at, FieldErrors errors) {
-        SchemaExpressions check = new SchemaExpressions(errors);
-        check.visit(schema, new Place(at, 1, "", true));
-        check.total(at);
+    static void check(Field schema) {
+        SchemaExpressions check = new SchemaExpressions();
+        check.visit(new Place(schema, 1, "", true));
+        check.total(schema);
     }
 
-    private void total(String at) {
+    private void total(Field schema) {
         if (total <= SCHEMA_LIMIT) {
             return;
         }
         expensive.stream()
                 .sorted(Comparator.comparingLong(Expensive::cost).reversed())
                 .limit(MOST_NAMED)
-                .forEach(each ->
-                        errors.forbidden(
-                                each.path(),
-                                "contributed to estimated rule cost total exceeding cost limit for"
-                                        + " entire OpenAPIv3 schema"));
-        errors.forbidden(
-                at,
+                .forEach(each -> each.expression().forbidden(CONTRIBUTED));
+        schema.forbidden(
                 exceeds(
                         "x-kubernetes-validations estimated rule cost total for entire OpenAPIv3"
                                 + " schema",
@@ -96,65 +94,55 @@ final class SchemaExpressions {
                         SCHEMA_LIMIT));
     }
 
-    private void visit(JsonNode schema, Place place) {
-        JsonNode values = schema.path("additionalProperties");
-        if (values.isObject()) {
-            long most = limit(schema, "maxProperties");
-            visit(values, place.child(".additionalProperties", values, most, true));
+    private void visit(Place place) {
+        Field schema = place.schema();
+        Field values = schema.at(Keywords.ADDITIONAL);
+        if (values.value().isObject()) {
+            visit(place.child(values, limit(schema.at("maxProperties")), true));
         }
-        for (Map.Entry<String, JsonNode> each : schema.path("properties").properties()) {
-            String step = ".properties[" + each.getKey() + "]";
-            visit(each.getValue(), place.child(step, each.getValue(), 1, true));
+        for (String name : schema.at("properties").value().propertyNames()) {
+            visit(place.child(schema.at("properties").key(name), 1, true));
         }
-        JsonNode items = schema.path("items");
-        if (items.isObject()) {
-            boolean keys = Trees.text(schema, "x-kubernetes-list-type").equals("map");
-            visit(items, place.child(".items", items, limit(schema, "maxItems"), keys));
+        if (schema.at("items").value().isObject()) {
+            boolean keys = schema.at(Keywords.LIST_TYPE).text().equals("map");
+            visit(place.child(schema.at("items"), limit(schema.at("maxItems")), keys));
         }
-        if (!schema.path(FIELD).isEmpty()) {
-            rules(schema, place);
+        if (!schema.at(Keywords.RULES).empty()) {
+            rules(schema.at(Keywords.RULES), place);
         }
     }
 
-    private static long limit(JsonNode schema, String name) {
-        return schema.has(name) ? Math.max(0, schema.path(name).asLong(0)) : Long.MAX_VALUE;
+    private static long limit(Field most) {
+        return most.set() ? Math.max(0, most.number()) : Long.MAX_VALUE;
     }
 
     private static long product(long a, long b) {
         return Math.multiplyHigh(a, b) != 0 || a * b < 0 ? Long.MAX_VALUE : a * b;
     }
 
-    private void rules(JsonNode schema, Place place) {
-        DeclaredType type = SchemaTypes.of(schema, place.resource()).orElse(null);
+    private void rules(Field rules, Place place) {
+        DeclaredType type = SchemaTypes.of(place.schema().value(), place.resource()).orElse(null);
         if (type == null) {
-            errors.add(
-                    new FieldError(
-                            FieldError.Type.INTERNAL,
-                            place.path() + "." + FIELD,
-                            null,
-                            "internal error: failed to construct type information for"
-                                    + " x-kubernetes-validations rules: unable to convert structural"
-                                    + " schema to CEL declarations"));
+            rules.errors()
+                    .add(new FieldError(FieldError.Type.INTERNAL, rules.path(), null, NO_TYPE));
             return;
         }
         Map<String, DeclaredType> variables = Map.of(SELF, type, OLD_SELF, type);
-        int index = 0;
-        for (JsonNode rule : schema.path(FIELD)) {
-            boolean optional = Trees.flag(rule, "optionalOldSelf");
+        for (Field rule : rules.items()) {
+            boolean optional = rule.at("optionalOldSelf").flag();
             Expressions language =
                     optional ? Expressions.over(variables, OLD_SELF) : Expressions.over(variables);
-            rule(rule, language, type, place, place.path() + "." + FIELD + "[" + index++ + "]");
+            rule(rule, language, type, place);
         }
     }
 
-    private void rule(
-            JsonNode rule, Expressions language, DeclaredType type, Place place, String at) {
-        String text = Trees.text(rule, "rule");
+    private void rule(Field rule, Expressions language, DeclaredType type, Place place) {
+        Field expression = rule.at("rule");
         boolean old = false;
         try {
-            Checked checked = language.check(text);
+            Checked checked = language.check(expression.text());
             if (!checked.typeName().equals("bool")) {
-                errors.invalid(at + ".rule", shown(rule), "cel expression must evaluate to a bool");
+                expression.invalid(shown(rule.value()), "cel expression must evaluate to a bool");
                 return;
             }
             old = checked.uses(OLD_SELF);
@@ -162,52 +150,47 @@ final class SchemaExpressions {
                     place.times() == Long.MAX_VALUE
                             ? DeclaredType.MAX_REQUEST_BYTES / (type.minSize() + 1)
                             : place.times();
-            cost(at + ".rule", "estimated rule cost", product(checked.maxCost(type), times));
+            cost(expression, "estimated rule cost", product(checked.maxCost(type), times));
         } catch (ExpressionException e) {
-            errors.invalid(at + ".rule", shown(rule), e.getMessage());
+            expression.invalid(shown(rule.value()), e.getMessage());
             return;
         }
-        message(rule, language, type, at);
+        message(rule, language, type);
         if (old && !place.lost().isEmpty()) {
-            errors.invalid(
-                    at + ".rule",
-                    text,
+            expression.invalidText(
                     "oldSelf cannot be used on the uncorrelatable portion of the schema within "
                             + place.lost());
-        } else if (!old && rule.has("optionalOldSelf")) {
-            errors.invalid(
-                    at + ".optionalOldSelf",
-                    rule.get("optionalOldSelf"),
-                    "may not be set if oldSelf is not used in rule");
+        } else if (!old && rule.at("optionalOldSelf").set()) {
+            rule.at("optionalOldSelf").invalid("may not be set if oldSelf is not used in rule");
         }
     }
 
-    private void message(JsonNode rule, Expressions language, DeclaredType type, String at) {
-        String text = Trees.text(rule, "messageExpression");
-        if (text.isEmpty()) {
+    private void message(Field rule, Expressions language, DeclaredType type) {
+        Field expression = rule.at("messageExpression");
+        if (expression.empty()) {
             return;
         }
-        String place = at + ".messageExpression";
         try {
-            Checked checked = language.check(text);
+            Checked checked = language.check(expression.text());
             if (checked.typeName().equals("string")) {
-                cost(place, "estimated messageExpression cost", checked.maxCost(type));
+                cost(expression, "estimated messageExpression cost", checked.maxCost(type));
             } else {
-                errors.invalid(place, shown(rule), "messageExpression must evaluate to a string");
+                expression.invalid(
+                        shown(rule.value()), "messageExpression must evaluate to a string");
             }
         } catch (ExpressionException e) {
             String why = e.getMessage().replaceFirst("^program ", "");
-            errors.invalid(place, shown(rule), "messageExpression " + why);
+            expression.invalid(shown(rule.value()), "messageExpression " + why);
         }
     }
 
-    private void cost(String at, String what, long cost) {
+    private void cost(Field expression, String what, long cost) {
         if (cost > RULE_LIMIT) {
-            errors.forbidden(at, exceeds(what, cost, RULE_LIMIT));
+            expression.forbidden(exceeds(what, cost, RULE_LIMIT));
         }
         total = total + cost < 0 ? Long.MAX_VALUE : total + cost;
         if (cost >= WORTH_NAMING) {
-            expensive.add(new Expensive(at, cost));
+            expensive.add(new Expensive(expression, cost));
         }
     }
 

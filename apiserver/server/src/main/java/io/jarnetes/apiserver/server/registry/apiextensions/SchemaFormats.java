@@ -1,6 +1,8 @@
 package io.jarnetes.apiserver.server.registry.apiextensions;
 
+import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.formats.StringFormats;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.GoQuote;
 import java.util.LinkedHashSet;
@@ -39,12 +41,13 @@ public final class SchemaFormats {
 
     private static Set<String> unknown(ObjectNode definition) {
         Set<String> formats = new LinkedHashSet<>();
-        for (JsonNode version : definition.path("spec").path("versions")) {
+        Field spec = Field.of(definition, new FieldErrors()).at("spec");
+        for (Field version : spec.at("versions").items()) {
             Keywords.walk(
                     VersionParts.schema(version),
                     schema -> {
-                        if (Keywords.has(schema, "format") && effective(schema).isEmpty()) {
-                            formats.add(Trees.text(schema, "format"));
+                        if (Keywords.has(schema, "format") && effective(schema.value()).isEmpty()) {
+                            formats.add(schema.at("format").text());
                         }
                     });
         }

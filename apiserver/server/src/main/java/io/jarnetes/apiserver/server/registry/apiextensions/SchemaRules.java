@@ -3,10 +3,11 @@ package io.jarnetes.apiserver.server.registry.apiextensions;
 import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.declaration.SchemaCheck;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.tree.Semantic;
-import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
 
@@ -16,7 +17,7 @@ import tools.jackson.databind.JsonNode;
  * @param stored the schemas of the stored definition. They aren't checked again, and a changed
  *     schema may keep their faults: a server with fewer rules may have accepted them.
  */
-record SchemaRules(List<JsonNode> stored, SchemaCheck defaults, FieldErrors errors) {
+record SchemaRules(List<JsonNode> stored, SchemaCheck defaults) {
 
     private static final String SCHEMA_TYPE =
             "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps";
@@ -31,33 +32,39 @@ record SchemaRules(List<JsonNode> stored, SchemaCheck defaults, FieldErrors erro
     /**
      * @param status whether a version with this schema has a status subresource
      */
-    void check(JsonNode schema, String at, boolean status) {
+    void check(Field schema, boolean status) {
         if (status) {
-            besideStatus(schema, at);
+            besideStatus(schema);
         }
         if (Keywords.has(schema, "nullable")) {
-            errors.forbidden(at + ".nullable", "nullable cannot be true at the root");
+            schema.at("nullable").forbidden("nullable cannot be true at the root");
         }
-        if (stored.stream().anyMatch(old -> Semantic.equal(SCHEMA_TYPE, schema, old))) {
+        if (stored.stream().anyMatch(old -> Semantic.equal(SCHEMA_TYPE, schema.value(), old))) {
             return;
         }
-        SchemaKeywords keywords = new SchemaKeywords(schema, at);
+        SchemaKeywords keywords = new SchemaKeywords(schema);
         List<FieldError> found = new ArrayList<>();
-        for (SchemaCheck step : List.of(SchemaStructure::check, defaults)) {
+        for (Consumer<Field> step :
+                List.<Consumer<Field>>of(SchemaStructure::check, defaults::check)) {
             if (keywords.readable() && found.isEmpty()) {
-                found.addAll(onlyNew(run(step, schema, at), old -> run(step, old, at)));
+                found.addAll(
+                        onlyNew(errors(schema, step), old -> errors(schema.holding(old), step)));
             }
         }
-        found.addAll(onlyNew(keywords.errors(), old -> new SchemaKeywords(old, at).errors()));
-        found.forEach(errors::add);
+        found.addAll(
+                onlyNew(
+                        keywords.errors(),
+                        old -> new SchemaKeywords(schema.holding(old)).errors()));
+        found.forEach(schema.errors()::add);
         if (found.isEmpty()) {
-            SchemaExpressions.check(schema, at, errors);
+            SchemaExpressions.check(schema);
         }
     }
 
-    private static List<FieldError> run(SchemaCheck check, JsonNode schema, String at) {
+    /** The errors that rules find in a field, without reporting them. */
+    static List<FieldError> errors(Field field, Consumer<Field> rules) {
         FieldErrors found = new FieldErrors();
-        check.check(schema, at, found);
+        rules.accept(new Field(field.value(), field.path(), found));
         return found.all();
     }
 
@@ -70,19 +77,18 @@ record SchemaRules(List<JsonNode> stored, SchemaCheck defaults, FieldErrors erro
         return fresh;
     }
 
-    private void besideStatus(JsonNode schema, String at) {
+    private static void besideStatus(Field schema) {
         String when = " at the root of the schema if the status subresource is enabled";
-        String type = Trees.text(schema, "type");
+        Field type = schema.at("type");
         List<String> allowed = List.of(BESIDE_STATUS.split(" "));
-        if (!type.isEmpty() && !type.equals("object")) {
-            errors.invalid(at + ".type", type, "only \"object\" is allowed as the type" + when);
-        } else if (schema.propertyNames().stream()
+        if (!type.empty() && !type.text().equals("object")) {
+            type.invalid("only \"object\" is allowed as the type" + when);
+        } else if (schema.value().propertyNames().stream()
                 .anyMatch(name ->
-                        (Keywords.has(schema, name) || schema.get(name).isContainer())
+                        (Keywords.has(schema, name) || schema.at(name).value().isContainer())
                                 && !allowed.contains(InternalVersions.goName(name)))) {
-            errors.invalid(
-                    at,
-                    InternalVersions.schema(schema),
+            schema.invalid(
+                    InternalVersions.schema(schema.value()),
                     "only [" + BESIDE_STATUS + "] fields are allowed" + when);
         }
     }

@@ -2,13 +2,13 @@ package io.jarnetes.apiserver.server.registry.apiextensions;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.jarnetes.apiserver.server.errors.FieldError;
-import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.GoQuote;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -29,15 +29,14 @@ final class VersionParts {
     private static final String SIMPLE = "must be a simple json path starting with .";
     private static final List<String> SELECTABLE = List.of("string", "boolean", "integer");
 
-    private final JsonNode versions;
+    private final Field spec;
     private final SchemaRules schemas;
-    private final FieldErrors errors;
     private final Set<String> shared = new HashSet<>();
 
-    VersionParts(JsonNode versions, SchemaRules schemas, FieldErrors errors) {
-        this.versions = versions;
+    VersionParts(Field spec, SchemaRules schemas) {
+        this.spec = spec;
         this.schemas = schemas;
-        this.errors = errors;
+        JsonNode versions = spec.at("versions").value();
         for (String part :
                 List.of("schema", "subresources", "additionalPrinterColumns", "selectableFields")) {
             if (versions.valueStream()
@@ -47,179 +46,141 @@ final class VersionParts {
         }
     }
 
-    static JsonNode schema(JsonNode version) {
-        return version.path("schema").path("openAPIV3Schema");
+    static Field schema(Field version) {
+        return version.at("schema").at("openAPIV3Schema");
     }
 
     /** Checks the parts in which the versions differ. */
     void checkOwn() {
-        for (int i = 0; i < versions.size(); i++) {
-            String at = "spec.versions[" + i + "]";
-            JsonNode version = versions.path(i);
-            DefinitionNames.label(Trees.text(version, "name"), at + ".name", errors);
-            deprecation(version, at + ".deprecationWarning");
-            ObjectNode own = copy(version).remove(shared);
-            if (schema(own).isObject()) {
-                schemas.check(schema(own), at + ".schema.openAPIV3Schema", hasStatus(version));
-            }
-            others(own, at, "`version.schema.openAPIV3Schema` is not included");
+        for (Field version : spec.at("versions").items()) {
+            DefinitionNames.label(version.at("name"));
+            version.at("deprecationWarning").whenSet(text -> deprecation(text, version));
+            Field own = version.holding(copy(version).remove(shared));
+            schema(own).whenSet(schema -> schemas.check(schema, hasStatus(version)));
+            others(own, "`version.schema.openAPIV3Schema` is not included");
         }
     }
 
     void checkShared() {
-        ObjectNode parts = copy(versions.path(0)).retain(shared);
-        if (schema(parts).isObject()) {
+        Field parts = spec.holding(copy(spec.at("versions").item(0)).retain(shared));
+        Field schema = schema(parts).called("spec.validation.openAPIV3Schema");
+        if (schema.set()) {
             schemas.check(
-                    schema(parts),
-                    "spec.validation.openAPIV3Schema",
-                    versions.valueStream().anyMatch(VersionParts::hasStatus));
+                    schema, spec.at("versions").items().stream().anyMatch(VersionParts::hasStatus));
         }
-        others(parts, "spec", "validations.schema is included");
+        others(parts, "validations.schema is included");
     }
 
-    private static ObjectNode copy(JsonNode version) {
-        return version instanceof ObjectNode parts ? Trees.object().setAll(parts) : Trees.object();
+    private static ObjectNode copy(Field version) {
+        return version.value() instanceof ObjectNode parts
+                ? Trees.object().setAll(parts)
+                : Trees.object();
     }
 
-    private static boolean hasStatus(JsonNode version) {
-        return version.path("subresources").has("status");
+    private static boolean hasStatus(Field version) {
+        return version.at("subresources").at("status").set();
     }
 
     /**
      * @param needsSchema upstream's words for selectable fields without a schema beside them
      */
-    private void others(JsonNode parts, String at, String needsSchema) {
-        JsonNode scale = parts.path("subresources").path("scale");
-        if (scale.isObject()) {
-            scale(scale, at + ".subresources.scale.");
-        }
-        int index = 0;
-        for (JsonNode column : parts.path("additionalPrinterColumns")) {
-            column(column, at + ".additionalPrinterColumns[" + index++ + "].");
-        }
-        if (schema(parts).isObject()) {
-            selectable(parts, at + ".selectableFields");
-        } else if (!parts.path("selectableFields").isEmpty()) {
-            errors.invalid(at + ".selectableFields", "", "may only be set when " + needsSchema);
+    private static void others(Field parts, String needsSchema) {
+        parts.at("subresources").at("scale").whenSet(VersionParts::scale);
+        parts.at("additionalPrinterColumns").items().forEach(VersionParts::column);
+        Field fields = parts.at("selectableFields");
+        if (schema(parts).set()) {
+            selectable(fields, schema(parts).value());
+        } else if (!fields.empty()) {
+            fields.invalid("", "may only be set when " + needsSchema);
         }
     }
 
     /** The warning goes into a header of every response. */
-    private void deprecation(JsonNode version, String at) {
-        if (!version.hasNonNull("deprecationWarning")) {
+    private static void deprecation(Field warning, Field version) {
+        if (!version.at("deprecated").flag()) {
+            warning.invalid("can only be set for deprecated versions");
             return;
         }
-        String text = Trees.text(version, "deprecationWarning");
-        if (!Trees.flag(version, "deprecated")) {
-            errors.invalid(at, text, "can only be set for deprecated versions");
-            return;
+        if (warning.bytes() > MAX_WARNING_BYTES) {
+            warning.invalid("must be <= " + MAX_WARNING_BYTES + " characters long");
+        } else if (warning.empty()) {
+            warning.invalid("must not be an empty string");
         }
-        int bytes = text.getBytes(UTF_8).length;
-        if (bytes > MAX_WARNING_BYTES) {
-            errors.invalid(at, text, "must be <= " + MAX_WARNING_BYTES + " characters long");
-        } else if (bytes == 0) {
-            errors.invalid(at, text, "must not be an empty string");
-        }
-        int[] start = text.codePoints().takeWhile(GoQuote::isPrintable).toArray();
+        int[] start = warning.text().codePoints().takeWhile(GoQuote::isPrintable).toArray();
         int printable = new String(start, 0, start.length).getBytes(UTF_8).length;
-        if (printable < bytes) {
-            errors.invalid(
-                    at,
-                    text,
+        if (printable < warning.bytes()) {
+            warning.invalid(
                     "must only contain printable UTF-8 characters; non-printable character found"
                             + " at index "
                             + printable);
         }
     }
 
-    private void scale(JsonNode scale, String at) {
-        for (String name : List.of("specReplicasPath", "statusReplicasPath")) {
-            String place = name.startsWith("spec") ? ".spec" : ".status";
-            String path = Trees.text(scale, name);
-            if (path.isEmpty()) {
-                errors.required(at + name, "");
-            } else if (simple(path, at + name) && !path.startsWith(place + ".")) {
-                errors.invalid(at + name, path, "should be a json path under " + place);
-            }
-        }
-        String selector = Trees.text(scale, "labelSelectorPath");
-        if (!selector.isEmpty()
-                && simple(selector, at + "labelSelectorPath")
-                && !selector.startsWith(".spec.")
-                && !selector.startsWith(".status.")) {
-            errors.invalid(
-                    at + "labelSelectorPath",
-                    selector,
-                    "should be a json path under either .spec or .status");
-        }
+    private static void scale(Field scale) {
+        scale.at("specReplicasPath").needed(path -> under(path, ".spec", ".spec."));
+        scale.at("statusReplicasPath").needed(path -> under(path, ".status", ".status."));
+        scale.at("labelSelectorPath")
+                .unlessEmpty(path -> under(path, "either .spec or .status", ".spec.", ".status."));
     }
 
-    private boolean simple(String path, String at) {
-        boolean simple = path.startsWith(".");
-        if (!simple) {
-            errors.invalid(at, path, SIMPLE);
+    /**
+     * @param where upstream's words for the prefixes
+     */
+    private static List<String> under(String path, String where, String... prefixes) {
+        if (!path.startsWith(".")) {
+            return List.of(SIMPLE);
         }
-        return simple;
+        return Stream.of(prefixes).anyMatch(path::startsWith)
+                ? List.of()
+                : List.of("should be a json path under " + where);
     }
 
     /** Checks selectable fields, which must be single values. */
-    private void selectable(JsonNode version, String at) {
+    private static void selectable(Field fields, JsonNode schema) {
         Set<String> seen = new HashSet<>();
-        int index = 0;
-        for (JsonNode field : version.path("selectableFields")) {
-            String path = Trees.text(field, "jsonPath");
-            String place = at + "[" + index++ + "].jsonPath";
-            FieldPath target = FieldPath.resolve(path, schema(version), false);
-            if (path.isEmpty()) {
-                errors.required(place, "");
+        for (Field field : fields.items()) {
+            Field path = field.at("jsonPath");
+            FieldPath target = FieldPath.resolve(path.text(), schema, false);
+            if (path.empty()) {
+                path.required("");
             } else if (!target.error().isEmpty()) {
-                errors.invalid(place, path, "is an invalid path: " + target.error());
+                path.invalid("is an invalid path: " + target.error());
             } else {
-                selectableTarget(path, target.schema(), place);
-                if (!seen.add(path)) {
-                    errors.duplicate(place, path);
-                }
+                selectableTarget(path, target.schema());
+                path.unique(seen);
             }
         }
         if (seen.size() > MAX_SELECTABLE_FIELDS) {
-            errors.add(FieldError.tooMany(at, seen.size(), MAX_SELECTABLE_FIELDS));
+            fields.tooMany(seen.size(), MAX_SELECTABLE_FIELDS);
         }
     }
 
-    private void selectableTarget(String path, JsonNode schema, String at) {
-        if ((path + ".").startsWith(".metadata.")) {
-            errors.invalid(at, path, "must not point to fields in metadata");
+    private static void selectableTarget(Field path, JsonNode schema) {
+        if ((path.text() + ".").startsWith(".metadata.")) {
+            path.invalid("must not point to fields in metadata");
         }
         if (!SELECTABLE.contains(Trees.text(schema, "type"))) {
-            errors.invalid(
-                    at,
-                    path,
+            path.invalid(
                     "must point to a field of type string, boolean or integer. Enum string"
                             + " fields and strings with formats are allowed.");
         }
     }
 
-    private void column(JsonNode column, String at) {
-        if (Trees.text(column, "name").isEmpty()) {
-            errors.required(at + "name", "");
-        }
-        String type = Trees.text(column, "type");
+    private static void column(Field column) {
+        column.at("name").needed();
+        Field type = column.at("type");
         String types = "must be one of " + String.join(",", COLUMN_TYPES);
-        if (type.isEmpty()) {
-            errors.required(at + "type", types);
-        } else if (!COLUMN_TYPES.contains(type)) {
-            errors.invalid(at + "type", type, types);
+        if (type.empty()) {
+            type.required(types);
+        } else if (!COLUMN_TYPES.contains(type.text())) {
+            type.invalid(types);
         }
-        String format = Trees.text(column, "format");
-        if (!format.isEmpty() && !COLUMN_FORMATS.contains(format)) {
-            errors.invalid(
-                    at + "format", format, "must be one of " + String.join(",", COLUMN_FORMATS));
+        Field format = column.at("format");
+        if (!format.empty() && !COLUMN_FORMATS.contains(format.text())) {
+            format.invalid("must be one of " + String.join(",", COLUMN_FORMATS));
         }
-        String path = Trees.text(column, "jsonPath");
-        if (path.isEmpty()) {
-            errors.required(at + "JSONPath", "");
-        } else if (!path.startsWith(".")) {
-            errors.invalid(at + "JSONPath", path, SIMPLE);
-        }
+        column.at("JSONPath")
+                .holding(column.at("jsonPath").value())
+                .needed(path -> path.startsWith(".") ? List.of() : List.of(SIMPLE));
     }
 }

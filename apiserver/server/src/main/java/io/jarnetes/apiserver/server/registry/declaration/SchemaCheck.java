@@ -1,18 +1,14 @@
 package io.jarnetes.apiserver.server.registry.declaration;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
-import tools.jackson.databind.JsonNode;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 
 /** A check that needs the code which serves custom resources. */
 @FunctionalInterface
 public interface SchemaCheck {
 
     /** For servers without custom resources. */
-    SchemaCheck NONE = (schema, at, errors) -> {};
+    SchemaCheck NONE = _ -> {};
 
-    /**
-     * @param schema of a whole resource
-     * @param at its path in the definition
-     */
-    void check(JsonNode schema, String at, FieldErrors errors);
+    /** Checks the schema of a whole resource. */
+    void check(Field schema);
 }

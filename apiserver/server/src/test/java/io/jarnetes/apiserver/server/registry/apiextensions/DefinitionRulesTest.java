@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.declaration.SchemaCheck;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -30,7 +31,7 @@ class DefinitionRulesTest {
 
     private static String errors(ObjectNode definition, @Nullable ObjectNode old) {
         FieldErrors errors = new FieldErrors();
-        DefinitionRules.validate(definition, old, SchemaCheck.NONE, errors);
+        DefinitionRules.validate(Field.of(definition, errors), old, SchemaCheck.NONE);
         return String.join("; ", errors.all().stream().map(Object::toString).toList());
     }
 
