@@ -99,6 +99,10 @@ final class YamlWriter {
             if (text.indexOf('\n') >= 0) {
                 return representScalar(Tag.STR, text, DumperOptions.ScalarStyle.LITERAL);
             }
+            if (text.indexOf('\u2028') >= 0 || text.indexOf('\u2029') >= 0) {
+                // These end a line too, so a colon before one of them would make a key.
+                return representScalar(Tag.STR, text, DumperOptions.ScalarStyle.SINGLE_QUOTED);
+            }
             boolean plain =
                     resolver.resolve(NodeId.scalar, text, true).equals(Tag.STR)
                             && !OTHER_READERS.matcher(text).matches();

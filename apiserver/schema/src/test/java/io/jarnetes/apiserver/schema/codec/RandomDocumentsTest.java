@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.yaml.Yaml;
+import io.jarnetes.base.yaml.YamlException;
 import io.jarnetes.kubemodel.GoJson;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.tests.support.RandomInput;
@@ -91,5 +92,11 @@ class RandomDocumentsTest {
                                 HexFormat.of().parseHex("d9d9f7a2416181a14162014163d643010203")))
                 .refusedWith(DecodeException.class)
                 .feed(3000, CborReader::read);
+    }
+
+    @Test
+    void aLineSeparatorAfterAColonIsQuoted() throws YamlException {
+        ObjectNode object = Json.parse("{\"a\":[\"1:%s30\"]}".formatted("\\u2028".repeat(23)));
+        assertThat(Yaml.read(YamlWriter.write(object)).tree()).isEqualTo(object);
     }
 }
