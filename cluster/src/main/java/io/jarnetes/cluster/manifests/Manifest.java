@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -24,6 +25,8 @@ import tools.jackson.databind.node.ObjectNode;
  * @param error why the file isn't a Pod; empty if it is one
  */
 public record Manifest(Path file, String text, ObjectNode pod, String error) {
+
+    private static final Pattern LOCAL_HOST = Pattern.compile("//(localhost|0\\.0\\.0\\.0):");
 
     static final String ORIGINAL = "jarnetes.io/original";
 
@@ -188,7 +191,7 @@ public record Manifest(Path file, String text, ObjectNode pod, String error) {
 
     /** The URL in the form that {@link #urls} returns. */
     public static String onLoopback(String url) {
-        return url.replaceFirst("//(localhost|0\\.0\\.0\\.0):", "//127.0.0.1:");
+        return LOCAL_HOST.matcher(url).replaceFirst("//127.0.0.1:");
     }
 
     /** Whether this member of etcd drops all others when it starts. */
@@ -264,7 +267,7 @@ public record Manifest(Path file, String text, ObjectNode pod, String error) {
      * system.
      */
     static Optional<String> below(String folder, String path) {
-        String start = folder.replaceFirst("[/\\\\]+$", "");
+        String start = folder.replaceFirst("(?<![/\\\\])[/\\\\]+$", "");
         return Optional.of(path)
                 .filter(_ -> !folder.isEmpty() && path.startsWith(start))
                 .map(_ -> path.substring(start.length()))

@@ -1,5 +1,8 @@
 package io.jarnetes.cluster.manifests;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.jarnetes.tests.support.RandomInput;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,5 +35,13 @@ class RandomManifestsTest {
                                 manifest.mounted(manifest.value("data-dir"));
                             }
                         });
+    }
+
+    @Test
+    void aLongMountPathTakesLinearTime() {
+        RandomInput.of("long mount paths", _ -> ("/".repeat(500_000) + "a/").getBytes(UTF_8))
+                .feedText(
+                        1,
+                        folder -> assertThat(Manifest.below(folder, folder + "b")).contains("/b"));
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -79,7 +80,7 @@ public final class GoDuration {
         StringBuilder out = new StringBuilder("\"");
         for (byte b : text.getBytes(UTF_8)) {
             if (b < ' ') {
-                out.append("\\x%02x".formatted(b));
+                out.append("\\x").append(HexFormat.of().toHexDigits(b));
             } else {
                 out.append(b == '"' || b == '\\' ? "\\" : "").append((char) b);
             }

@@ -81,7 +81,15 @@ public final class JsonReader {
             case 't' -> true;
             case 'f' -> false;
             case 'n' -> null;
-            default -> new BigDecimal(new String(text, from, at - from, ISO_8859_1));
+            default -> number(new String(text, from, at - from, ISO_8859_1));
         };
+    }
+
+    private static BigDecimal number(String literal) {
+        try {
+            return new BigDecimal(literal);
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException("the number " + literal + " is out of range", e);
+        }
     }
 }

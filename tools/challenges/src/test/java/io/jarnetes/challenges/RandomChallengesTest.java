@@ -36,6 +36,8 @@ class RandomChallengesTest {
         RandomInput.ofText(
                         file + " of challenges", List.of(new Example().files().get(file)), TOKENS)
                 .refusedWith(UserException.class)
+                // The search for a mistake's line decodes an object up to 300 times.
+                .allocatingUpToMib(2048)
                 .feedText(
                         300,
                         text -> {

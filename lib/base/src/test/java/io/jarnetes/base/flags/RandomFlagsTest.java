@@ -33,6 +33,8 @@ class RandomFlagsTest {
                         EXAMPLES,
                         List.of("-", " ", "=", ",", "\"", "n", ".0", "9"))
                 .refusedWith(FlagException.class)
+                // Each use of a list's flag copies the list, and a command line is short.
+                .allocatingUpToMib(1024)
                 .feedText(
                         1000,
                         line -> {

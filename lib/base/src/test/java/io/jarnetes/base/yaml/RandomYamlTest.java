@@ -27,6 +27,8 @@ class RandomYamlTest {
     void damagedDocuments() {
         RandomInput.ofText("YAML", EXAMPLES, TOKENS)
                 .refusedWith(YamlException.class)
+                // As in Go, aliases may stand for about a million values.
+                .allocatingUpToMib(1024)
                 .feed(3000, Yaml::read);
     }
 

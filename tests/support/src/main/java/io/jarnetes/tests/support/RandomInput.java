@@ -37,7 +37,7 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
 public final class RandomInput {
 
     private static final Duration MAX_CPU_TIME = Duration.ofSeconds(20);
-    private static final long MAX_ALLOCATED_BYTES = 128L << 20;
+    private static final int USUAL_ALLOCATED_MIB = 128;
     private static final int MAX_MESSAGE_CHARS = 2 << 20;
     private static final Pattern JAVA_WORDS =
             Pattern.compile(
@@ -51,6 +51,7 @@ public final class RandomInput {
     private final Map<String, AssertionError> faults = new LinkedHashMap<>();
     private List<Class<?>> documented = List.of();
     private volatile Round round = new Round(0, new byte[0], 0);
+    private int maxAllocatedMib = USUAL_ALLOCATED_MIB;
     private long accepted;
     private long slowestNanos;
     private String slowest = "";
@@ -86,6 +87,12 @@ public final class RandomInput {
     /** The exact classes of the documented errors; their subclasses don't count. */
     public RandomInput refusedWith(Class<?>... errors) {
         documented = List.of(errors);
+        return this;
+    }
+
+    /** For a parser whose work has a bound of its own, which is above the usual limit. */
+    public RandomInput allocatingUpToMib(int limit) {
+        maxAllocatedMib = limit;
         return this;
     }
 
@@ -173,7 +180,7 @@ public final class RandomInput {
             }
         }
         long allocated = threads.getCurrentThreadAllocatedBytes() - allocatedBefore;
-        if (allocated > MAX_ALLOCATED_BYTES) {
+        if (allocated > (long) maxAllocatedMib << 20) {
             note("too much memory", new AssertionError(allocated + " bytes"));
         }
         long cpuNanos = threads.getCurrentThreadCpuTime() - round.cpuNanosBefore();

@@ -2,6 +2,7 @@ package io.jarnetes.tests.support;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.text.GoBase64;
 import io.jarnetes.text.GoDuration;
@@ -107,5 +108,11 @@ class RandomTextTest {
                             JsonScanner.complaint(bytes);
                             JsonReader.read(new String(bytes, ISO_8859_1));
                         });
+    }
+
+    @Test
+    void aHugeExponentIsRefusedInOurWords() {
+        assertThatThrownBy(() -> JsonReader.read("[1e99999999999]"))
+                .hasMessage("the number 1e99999999999 is out of range");
     }
 }

@@ -90,7 +90,11 @@ public record V2Snapshot(List<Member> members, Set<Long> removed, @Nullable Stri
     public static V2Snapshot decode(byte[] json) {
         V2Store store = newStore();
         store.recover(json);
-        return of(store);
+        try {
+            return of(store);
+        } catch (V2Exception | NumberFormatException e) {
+            throw new IllegalArgumentException("the v2 store has a damaged membership", e);
+        }
     }
 
     /** Whether the v2 store's JSON has keys of clients. */

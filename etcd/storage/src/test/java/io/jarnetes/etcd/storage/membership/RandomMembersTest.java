@@ -7,6 +7,8 @@ import io.jarnetes.tests.support.RandomInput;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Damaged JSON of members, as the WAL and snapshots hold it. */
 @Tag("random")
@@ -34,7 +36,7 @@ class RandomMembersTest {
         V2Snapshot example =
                 V2Snapshot.of(List.of(MemberJson.decode(MEMBER)), List.of(7L), "3.5.0");
         json("v2 snapshots", example.encode())
-                .roundTrip(2000, V2Snapshot::decode, V2Snapshot::encode);
+                .roundTrip(2000, json -> V2Snapshot.decode(json).encode(), json -> json);
     }
 
     @Test
@@ -42,5 +44,15 @@ class RandomMembersTest {
         assertThatThrownBy(() -> MemberJson.decode("{\"id\":\"a\"}".getBytes(UTF_8)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("a member's id should be a whole number");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ffffffffffffffff, fg", "Children, Other"})
+    void aDamagedMembershipIsRefused(String good, String bad) {
+        byte[] json = V2Snapshot.of(List.of(MemberJson.decode(MEMBER)), List.of(), null).encode();
+        byte[] damaged = new String(json, UTF_8).replace(good, bad).getBytes(UTF_8);
+        assertThatThrownBy(() -> V2Snapshot.decode(damaged))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessage("the v2 store has a damaged membership");
     }
 }
