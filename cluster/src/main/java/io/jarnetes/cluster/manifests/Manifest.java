@@ -13,7 +13,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -25,8 +24,6 @@ import tools.jackson.databind.node.ObjectNode;
  * @param error why the file isn't a Pod; empty if it is one
  */
 public record Manifest(Path file, String text, ObjectNode pod, String error) {
-
-    private static final Pattern LOCAL_HOST = Pattern.compile("//(localhost|0\\.0\\.0\\.0):");
 
     static final String ORIGINAL = "jarnetes.io/original";
 
@@ -191,7 +188,7 @@ public record Manifest(Path file, String text, ObjectNode pod, String error) {
 
     /** The URL in the form that {@link #urls} returns. */
     public static String onLoopback(String url) {
-        return LOCAL_HOST.matcher(url).replaceFirst("//127.0.0.1:");
+        return url.replaceFirst("//(localhost|0\\.0\\.0\\.0):", "//127.0.0.1:");
     }
 
     /** Whether this member of etcd drops all others when it starts. */

@@ -25,6 +25,8 @@ class RandomManifestsTest {
                         "static Pods",
                         List.of(example),
                         List.of("[", "{},", "~", "1", "/", "=", "-", "\\0"))
+                // Each look at a flag reads all words of the command again.
+                .allocatingUpToMib(1024)
                 .feedText(
                         1000,
                         text -> {

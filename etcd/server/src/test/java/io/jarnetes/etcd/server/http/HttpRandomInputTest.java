@@ -8,9 +8,11 @@ import io.jarnetes.etcd.server.gateway.Dialect;
 import io.jarnetes.tests.support.RandomInput;
 import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Damaged input gets an answer or is waited for; no connection ends without a word. */
+@Tag("random")
 class HttpRandomInputTest {
     private static final String TXN =
             "{\"compare\":[{\"key\":\"YQ==\",\"target\":\"MOD\",\"mod_revision\":1e1}],\"x\":[null,\"\\u00e4\"]}";
@@ -27,6 +29,8 @@ class HttpRandomInputTest {
                         "etcd's HTTP/1",
                         examples,
                         List.of("\r\n", "%", " ", ":", "-1", "ffffffff", "!"))
+                // Netty copies a header's value for each of its continuation lines.
+                .allocatingUpToMib(1024)
                 .feed(
                         1_500,
                         input -> {
