@@ -5,8 +5,7 @@ import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
-import java.net.URI;
-import java.net.URISyntaxException;
+import io.jarnetes.text.GoUrl;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -174,29 +173,28 @@ public final class WebhookRules implements Strategy {
         }
     }
 
-    private static void url(Field url) {
-        URI uri;
+    private static void url(Field field) {
+        GoUrl url;
         try {
-            uri = new URI(url.text());
-        } catch (URISyntaxException e) {
-            url.required("url must be a valid URL: " + e.getMessage() + FORM);
+            url = GoUrl.parse(field.text());
+        } catch (IllegalArgumentException e) {
+            field.required("url must be a valid URL: " + e.getMessage() + FORM);
             return;
         }
-        String scheme = uri.getScheme() == null ? "" : uri.getScheme();
-        if (!scheme.equals("https")) {
-            url.invalid(scheme, "'https' is the only allowed URL scheme" + FORM);
+        if (!url.scheme().equals("https")) {
+            field.invalid(url.scheme(), "'https' is the only allowed URL scheme" + FORM);
         }
-        if (uri.getRawAuthority() == null || uri.getRawAuthority().isEmpty()) {
-            url.invalid("", "host must be specified" + FORM);
+        if (url.host().isEmpty()) {
+            field.invalid("", "host must be specified" + FORM);
         }
-        if (uri.getRawUserInfo() != null) {
-            url.invalid(uri.getRawUserInfo(), "user information is not permitted in the URL");
+        if (url.user() != null) {
+            field.invalid(url.escapedUser(), "user information is not permitted in the URL");
         }
-        if (uri.getRawFragment() != null) {
-            url.invalid(uri.getRawFragment(), "fragments are not permitted in the URL");
+        if (!url.fragment().isEmpty()) {
+            field.invalid(url.fragment(), "fragments are not permitted in the URL");
         }
-        if (uri.getRawQuery() != null) {
-            url.invalid(uri.getRawQuery(), "query parameters are not permitted in the URL");
+        if (!url.rawQuery().isEmpty()) {
+            field.invalid(url.rawQuery(), "query parameters are not permitted in the URL");
         }
     }
 

@@ -2,8 +2,7 @@ package io.jarnetes.apiserver.server.registry.apiextensions;
 
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.kubemodel.Trees;
-import java.net.URI;
-import java.net.URISyntaxException;
+import io.jarnetes.text.GoUrl;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -49,9 +48,9 @@ public record ApiApproval(boolean approved, String reason, String message) {
 
     private static boolean isUrl(String text) {
         try {
-            URI uri = new URI(text);
-            return uri.getScheme() != null && uri.getHost() != null;
-        } catch (URISyntaxException e) {
+            GoUrl url = GoUrl.parseRequestUri(text);
+            return !url.scheme().isEmpty() && !url.host().isEmpty();
+        } catch (IllegalArgumentException e) {
             return false;
         }
     }
