@@ -31,6 +31,7 @@ final class CoreRules {
         rules.put(CORE + "Service", CoreRules::service);
         rules.put(CORE + "ReplicationController", CoreRules::replicationController);
         rules.put(CORE + "Namespace", CoreRules::namespace);
+        rules.put(CORE + "PersistentVolume", CoreRules::persistentVolume);
         rules.put(CORE + "NodeStatus", CoreRules::nodeStatus);
         rules.put(CORE + "LimitRangeItem", CoreRules::limitRangeItem);
     }
@@ -68,6 +69,15 @@ final class CoreRules {
                 && Trees.text(image, "pullPolicy").isEmpty()) {
             image.put("pullPolicy", pullPolicy(Trees.text(image, "reference")));
         }
+    }
+
+    /** The same spec inside a VolumeAttachment doesn't get these defaults. */
+    private static void persistentVolume(ObjectNode volume) {
+        ObjectNode spec = Trees.child(volume, "spec");
+        if (Trees.unset(spec.get("persistentVolumeReclaimPolicy"))) {
+            spec.put("persistentVolumeReclaimPolicy", "Retain");
+        }
+        spec.putIfAbsent("volumeMode", spec.stringNode("Filesystem"));
     }
 
     private static void service(ObjectNode service) {
