@@ -12,6 +12,8 @@ public final class DecodeException extends Exception {
         YAML,
         KIND,
         API_VERSION,
+        /** A field of bytes. */
+        BASE64,
         CONTENT
     }
 
@@ -24,6 +26,11 @@ public final class DecodeException extends Exception {
     DecodeException(Part part, String message) {
         super(message);
         this.part = part;
+    }
+
+    /** The message where upstream fills its types from maps, as for an apply, and not from JSON. */
+    public String fromMapMessage() {
+        return (part == Part.BASE64 ? "error decoding from json: " : "") + getMessage();
     }
 
     public Part part() {

@@ -67,7 +67,7 @@ final class Scalars {
         try {
             return NODES.stringNode(Base64.getEncoder().encodeToString(GoBase64.decode(text)));
         } catch (IllegalArgumentException e) {
-            throw new DecodeException(String.valueOf(e.getMessage()));
+            throw new DecodeException(DecodeException.Part.BASE64, String.valueOf(e.getMessage()));
         }
     }
 

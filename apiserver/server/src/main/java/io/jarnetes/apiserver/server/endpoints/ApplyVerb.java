@@ -117,16 +117,27 @@ final class ApplyVerb {
         try {
             return merger.decode(merged);
         } catch (DecodeException e) {
-            throw ApiException.badRequest(
-                    "failed to create typed patch object ("
-                            + call.namespace()
-                            + "/"
-                            + call.info().name()
-                            + "; "
-                            + kind
-                            + "): "
-                            + e.getMessage());
+            throw undecodable(call, config, e);
         }
+    }
+
+    /** For a built-in kind, upstream reports a malformed time or quantity with the status 500. */
+    private static ApiException undecodable(
+            ResourceCall call, ObjectNode config, DecodeException e) {
+        GroupVersionKind kind = call.definition().gvk();
+        if (call.definition().custom()) {
+            return ApiException.badRequest(
+                    "failed to create typed patch object (%s/%s; %s): %s"
+                            .formatted(call.namespace(), call.info().name(), kind, e.getMessage()));
+        }
+        return ApiException.unclassified(
+                "failed to convert new object (%s/%s; %s) to proper version: unable to convert unstructured object to %s: %s"
+                        .formatted(
+                                Meta.namespace(config),
+                                Meta.name(config),
+                                kind,
+                                kind,
+                                e.fromMapMessage()));
     }
 
     private ObjectNode blank(GroupVersionKind kind) {

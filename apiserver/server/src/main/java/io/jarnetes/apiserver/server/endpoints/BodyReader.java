@@ -182,7 +182,7 @@ final class BodyReader {
             case YAML -> unrecognized(body, expected, message.substring(YAML_ERROR.length()));
             case KIND -> unrecognized(body, expected, message);
             case API_VERSION -> ApiException.badRequest(message);
-            case CONTENT ->
+            case BASE64, CONTENT ->
                     found == null && new String(body, StandardCharsets.UTF_8).isBlank()
                             ? unrecognized(body, expected, message)
                             : ApiException.badRequest(

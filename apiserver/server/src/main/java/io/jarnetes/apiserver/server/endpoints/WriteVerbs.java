@@ -164,7 +164,8 @@ final class WriteVerbs {
             return call.versions().toHub(object);
         } catch (DecodeException e) {
             String message = String.valueOf(e.getMessage());
-            throw unfit(after, type == Patcher.Type.STRATEGIC ? restored(message) : message);
+            throw unfit(
+                    after, type == Patcher.Type.STRATEGIC ? restored(e.fromMapMessage()) : message);
         }
     }
 

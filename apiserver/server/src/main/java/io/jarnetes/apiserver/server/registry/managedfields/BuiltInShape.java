@@ -98,7 +98,9 @@ record BuiltInShape(
         return switch (layer) {
             case MAP -> item();
             case MAP_OF_LISTS -> of(field, FieldSchema.Shape.LIST);
-            case SINGLE, LIST -> null;
+            // OpenAPI can't tell a struct without fields from an object that allows any.
+            case SINGLE -> struct != null && struct.fields().isEmpty() ? Untyped.SEPARABLE : null;
+            case LIST -> null;
         };
     }
 
