@@ -2,8 +2,8 @@ package io.jarnetes.apiserver.server.bootstrap;
 
 import io.jarnetes.apiserver.schema.codec.GoTime;
 import io.jarnetes.apiserver.server.registry.RequestContext;
-import io.jarnetes.apiserver.server.registry.managedfields.ServerSideApply;
 import io.jarnetes.apiserver.server.registry.flowcontrol.FlowDefaults;
+import io.jarnetes.apiserver.server.registry.managedfields.ServerSideApply;
 import io.jarnetes.kubemodel.Trees;
 import java.time.Clock;
 import java.util.ArrayList;

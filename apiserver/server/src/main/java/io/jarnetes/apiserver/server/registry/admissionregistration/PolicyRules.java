@@ -96,7 +96,7 @@ final class PolicyRules {
     }
 
     private static void resources(Field match) {
-        match.at("matchPolicy").oneOf(List.of("Equivalent", "Exact"));
+        match.at("matchPolicy").givenOneOf(List.of("Equivalent", "Exact"));
         for (String name : List.of("namespaceSelector", "objectSelector")) {
             Field selector = match.at(name);
             if (selector.set()) {

@@ -68,6 +68,9 @@ final class InternalVersions {
     private InternalVersions() {}
 
     static JsonNode of(JsonNode versions) {
+        if (!versions.isArray()) {
+            return NODES.nullNode();
+        }
         ArrayNode shown = NODES.arrayNode();
         for (JsonNode version : versions) {
             ObjectNode node = shown.addObject();

@@ -7,6 +7,7 @@ import io.jarnetes.apiserver.server.registry.core.pods.WorkloadWarnings;
 import io.jarnetes.apiserver.server.registry.declaration.Declaration;
 import io.jarnetes.apiserver.server.registry.generic.KindTraits.Generation;
 import io.jarnetes.apiserver.server.registry.validation.Field;
+import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
@@ -40,7 +41,7 @@ public final class ReplicaSets implements Strategy {
         if (WorkloadRules.compareLabels(spec)) {
             WorkloadRules.template(spec.at("template"), pods, "ReplicaSet");
         } else {
-            spec.at("selector").invalid("invalid label selector");
+            SelectorRules.invalid(spec.at("selector"), "invalid label selector");
         }
     }
 

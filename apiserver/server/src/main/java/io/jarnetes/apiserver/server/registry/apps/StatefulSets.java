@@ -9,6 +9,7 @@ import io.jarnetes.apiserver.server.registry.declaration.Declaration;
 import io.jarnetes.apiserver.server.registry.generic.KindTraits.Generation;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.NameRule;
+import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
 import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
@@ -57,7 +58,13 @@ public final class StatefulSets implements Strategy {
 
     @Override
     public void validate(Field set) {
-        Field spec = set.at("spec");
+        validateSpec(set.at("spec"), true);
+    }
+
+    /**
+     * @param isNew the claims' templates can't change later, so they are only checked then
+     */
+    private void validateSpec(Field spec, boolean isNew) {
         Field management = spec.at("podManagementPolicy");
         switch (management.text()) {
             case "" -> management.required("");
@@ -67,7 +74,9 @@ public final class StatefulSets implements Strategy {
         updateStrategy(spec.at("updateStrategy"));
         spec.at("persistentVolumeClaimRetentionPolicy").whenSet(StatefulSets::retention);
         List<Field> claims = spec.at("volumeClaimTemplates").items();
-        claims.forEach(claim -> PersistentVolumeClaims.claimSpec(claim.at("spec")));
+        if (isNew) {
+            claims.forEach(claim -> PersistentVolumeClaims.claimSpec(claim.at("spec")));
+        }
         spec.at("replicas").nonNegative();
         spec.at("minReadySeconds").nonNegative();
         spec.at("ordinals").at("start").nonNegative();
@@ -76,7 +85,7 @@ public final class StatefulSets implements Strategy {
         if (WorkloadRules.compareLabels(spec)) {
             WorkloadRules.template(withClaims(spec.at("template"), claims), pods, "StatefulSet");
         } else {
-            spec.at("selector").invalid("");
+            SelectorRules.invalid(spec.at("selector"), "");
         }
     }
 
@@ -144,8 +153,8 @@ public final class StatefulSets implements Strategy {
 
     @Override
     public void validateUpdate(Field set, ObjectNode old) {
-        validate(set);
         Field spec = set.at("spec");
+        validateSpec(spec, false);
         ObjectNode now = copy(spec.value()).remove(MUTABLE);
         ObjectNode before = copy(old.path("spec")).remove(MUTABLE);
         if (!Semantic.equal("apps.v1.StatefulSetSpec", now, before)) {

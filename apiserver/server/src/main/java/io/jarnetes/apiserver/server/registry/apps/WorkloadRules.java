@@ -20,7 +20,7 @@ final class WorkloadRules {
     static void selector(Field selector, String kind) {
         SelectorRules.validate(selector);
         if (selector.at("matchLabels").empty() && selector.at("matchExpressions").empty()) {
-            selector.invalid("empty selector is invalid for " + kind);
+            SelectorRules.invalid(selector, "empty selector is invalid for " + kind);
         }
     }
 
@@ -37,7 +37,7 @@ final class WorkloadRules {
         Field selector = spec.at("selector");
         if (!Semantic.equalIn(
                 "apps.v1.DeploymentSpec", "selector", spec.value(), old.path("spec"))) {
-            selector.invalid(selector.value(), Field.IMMUTABLE);
+            SelectorRules.invalid(selector, Field.IMMUTABLE);
         }
     }
 

@@ -4,6 +4,7 @@ import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.registry.core.pods.PodRules;
 import io.jarnetes.apiserver.server.registry.validation.DomainPaths;
 import io.jarnetes.apiserver.server.registry.validation.Field;
+import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
 import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
@@ -133,6 +134,7 @@ final class JobRules {
         switch (name) {
             case "successPolicy" -> spec.at(name).invalidAs("SuccessPolicy", Field.IMMUTABLE);
             case "podFailurePolicy" -> spec.at(name).invalidAs("PodFailurePolicy", Field.IMMUTABLE);
+            case "selector" -> SelectorRules.invalid(spec.at(name), Field.IMMUTABLE);
             case "template" -> spec.at(name).invalidAs("PodTemplateSpec", Field.IMMUTABLE);
             default -> spec.at(name).invalid(Field.IMMUTABLE);
         }

@@ -59,7 +59,7 @@ public final class PriorityLevelConfigurations implements Strategy {
                     limited.required("must not be empty when type is Limited");
                 }
             }
-            default -> type.notSupported(type.text(), List.of("Exempt", "Limited"));
+            default -> type.oneOf(List.of("Exempt", "Limited"));
         }
         FlowDefaults.validate(
                 "prioritylevelconfigurations", "PriorityLevelConfigurationSpec", level);

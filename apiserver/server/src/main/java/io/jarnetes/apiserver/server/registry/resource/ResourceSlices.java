@@ -12,6 +12,7 @@ import io.jarnetes.apiserver.server.registry.generic.KindTraits.Generation;
 import io.jarnetes.apiserver.server.registry.selectors.FieldLabels;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.NodeSelectorRules;
+import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.ArrayList;
@@ -58,7 +59,9 @@ public final class ResourceSlices implements Strategy {
         pool(spec.at("pool"));
         spec.at("pool").at("name").unchanged(old.at("/spec/pool/name"));
         spec.at("driver").unchanged(old.at("/spec/driver"));
-        spec.at("nodeName").unchanged(old.at("/spec/nodeName"));
+        if (!Semantic.equalScalars(spec.at("nodeName").value(), old.at("/spec/nodeName"))) {
+            spec.at("nodeName").invalid(Field.IMMUTABLE);
+        }
         sliceNodes(spec);
         Field devices = spec.at("devices");
         if (devices.set() && spec.at("sharedCounters").set()) {

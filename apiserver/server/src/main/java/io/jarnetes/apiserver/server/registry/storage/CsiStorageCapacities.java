@@ -40,7 +40,7 @@ public final class CsiStorageCapacities implements Strategy {
     public void validateUpdate(Field object, ObjectNode old) {
         validate(object);
         if (!Semantic.equalIn("nodeTopology", object.value(), old)) {
-            object.at("nodeTopology").invalid(Field.IMMUTABLE);
+            SelectorRules.invalid(object.at("nodeTopology"), Field.IMMUTABLE);
         }
         object.at("storageClassName").unchanged(old.path("storageClassName"));
     }

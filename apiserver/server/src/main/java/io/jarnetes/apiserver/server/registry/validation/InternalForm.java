@@ -66,7 +66,8 @@ public final class InternalForm {
             switch (column.kind) {
                 case "<" -> fill(column.type, source, shown);
                 case "m" ->
-                        field.properties()
+                        withoutEmpty(field)
+                                .properties()
                                 .forEach(each -> shown.set(each.getKey(), each.getValue()));
                 default -> shown.set(column.name, value(column, field));
             }
@@ -96,6 +97,7 @@ public final class InternalForm {
             case "i" -> set ? field : NODES.numberNode(0);
             case "b" -> set ? field : NODES.booleanNode(false);
             case "q" -> set ? field : NODES.stringNode("0");
+            case "l" -> withoutEmpty(field);
             case "j" -> set ? field : NODES.objectNode();
             default -> set ? field : NODES.nullNode();
         };
@@ -108,6 +110,21 @@ public final class InternalForm {
         ArrayNode list = NODES.arrayNode();
         field.forEach(each -> list.add(of(type, each)));
         return list;
+    }
+
+    /** Metadata or a label selector, whose empty lists and maps Go leaves out. */
+    static JsonNode withoutEmpty(JsonNode value) {
+        if (!value.isObject()) {
+            return NODES.nullNode();
+        }
+        ObjectNode copy = (ObjectNode) value.deepCopy();
+        Trees.objects(copy, "matchExpressions").forEach(InternalForm::dropEmpty);
+        dropEmpty(copy);
+        return copy;
+    }
+
+    private static void dropEmpty(ObjectNode struct) {
+        struct.removeIf(each -> each.isContainer() && each.isEmpty());
     }
 
     /** A map in the order in which Go prints it. */

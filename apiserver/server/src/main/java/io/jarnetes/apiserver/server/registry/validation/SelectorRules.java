@@ -52,6 +52,11 @@ public final class SelectorRules {
         requirement.at("values").items().forEach(value -> value.follows(NameRules::labelValue));
     }
 
+    /** Reports a whole selector, as Go prints it. */
+    public static void invalid(Field selector, String detail) {
+        selector.invalid(InternalForm.withoutEmpty(selector.value()), detail);
+    }
+
     /** Whether {@link #validate} finds no errors. */
     public static boolean isValid(JsonNode selector) {
         FieldErrors errors = new FieldErrors();

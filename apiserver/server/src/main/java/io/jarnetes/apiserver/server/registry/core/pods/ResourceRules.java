@@ -59,6 +59,7 @@ final class ResourceRules {
         }
         resources.at("claims").forbiddenIfSet("claims may not be set for Resources at pod-level");
         validate(resources, ResourceRules::nameOfPod);
+        PodClaims.ofContainer(resources.at("claims"), spec.value());
         covers(resources, "requests", spec.value());
         covers(resources, "limits", spec.value());
         for (int i = 0; i < spec.at("containers").size(); i++) {

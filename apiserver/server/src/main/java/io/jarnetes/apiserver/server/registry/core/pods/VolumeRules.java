@@ -221,7 +221,7 @@ final class VolumeRules {
         if (!mount.at("readOnly").flag()) {
             recursive.forbidden("may only be specified when readOnly is true");
         }
-        if (!propagation.empty() && !propagation.text().equals("None")) {
+        if (propagation.set() && !propagation.text().equals("None")) {
             recursive.forbidden(
                     "may only be specified when mountPropagation is None or not specified");
         }

@@ -92,7 +92,10 @@ final class PortAllocation {
                         "duplicate nodePort: {" + protocol + " " + asked + "}");
             }
         }
-        healthPort(spec, had);
+        // The port can't change while it is needed, which validation reports.
+        if (!ServiceFields.healthChecked(before) || !ServiceFields.healthChecked(spec)) {
+            healthPort(spec, had);
+        }
         Set<Integer> has = ServiceFields.heldPorts(spec);
         had.stream().filter(each -> !has.contains(each)).forEach(reservation.oldPorts::add);
     }

@@ -187,7 +187,7 @@ public final class PersistentVolumeClaims implements Strategy {
     }
 
     private static void shrunk(Field storage, JsonNode old) {
-        Quantity now = storage.quantity();
+        Quantity now = storage.set() ? storage.quantity() : Quantity.ZERO;
         Quantity then = storage.holding(old.at("/spec/resources/requests/storage")).quantity();
         if (now != null
                 && then != null
