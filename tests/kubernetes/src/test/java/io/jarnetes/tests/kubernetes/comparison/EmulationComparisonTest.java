@@ -1,6 +1,7 @@
 package io.jarnetes.tests.kubernetes.comparison;
 
 import io.jarnetes.tests.support.Seeds;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -69,19 +70,24 @@ class EmulationComparisonTest {
     private final SoftAssertions softly = new SoftAssertions();
 
     static Stream<Both<List<String>>> flags() {
-        String older = "--emulated-version=kube=1.33";
+        List<String> older = new ArrayList<>(List.of("--emulated-version=kube=1.33"));
+        if (UpstreamVersion.chosen() == UpstreamVersion.SERVED) {
+            // By default we follow a real 1.33, and are compatible with 1.32. Upstream's 1.36
+            // isn't.
+            older.add("--min-compatibility-version=1.33");
+        }
         String newer = "--emulated-version=1.34";
-        List<String> betas =
+        List<String> betas = new ArrayList<>(older);
+        betas.addAll(
                 List.of(
-                        older,
                         "--feature-gates=DynamicResourceAllocation=true",
                         "--runtime-config=resource.k8s.io/v1beta1,resource.k8s.io/v1beta2,storage.k8s.io/v1beta1=true,batch/v1/cronjobs=false",
-                        "--emulation-forward-compatible");
+                        "--emulation-forward-compatible"));
         return Seeds.pick(
                 "emulation comparisons",
                 1,
                 Stream.of(
-                        new Both<>(List.of(older), List.of(older)),
+                        new Both<>(older, older),
                         new Both<>(List.of(newer), List.of(newer)),
                         new Both<>(betas, betas)));
     }
