@@ -11,6 +11,7 @@ import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.apiserver.server.registry.core.pods.PodParts;
 import io.jarnetes.apiserver.server.registry.core.pods.PodQos;
+import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.Taint;
 import io.jarnetes.kubemodel.Toleration;
@@ -40,7 +41,7 @@ record PodTolerationRestriction(Listers listers, JsonNode cluster) implements Ad
         JsonNode tree = settings.length == 0 ? Trees.object() : format.read(settings);
         FieldErrors errors = new FieldErrors();
         for (String list : List.of("default", "whitelist")) {
-            PodParts.tolerations(tree.path(list), "podtolerationrestriction." + list, errors);
+            PodParts.tolerations(new Field(tree, "podtolerationrestriction", errors).at(list));
         }
         if (!errors.isEmpty()) {
             throw new IllegalArgumentException("invalid config: " + errors.all());

@@ -9,10 +9,8 @@ import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
 import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.syntax.NameRules;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** CSIStorageCapacities: the free space of a StorageClass on some nodes. */
@@ -47,15 +45,17 @@ public final class CsiStorageCapacities implements Strategy {
 
     @Override
     public List<String> warnings(ObjectNode object, @Nullable ObjectNode old) {
-        List<String> warnings = new ArrayList<>();
-        JsonNode selector = object.path("nodeTopology");
-        NodeSelectorRules.warn(selector, "nodeTopology", false, warnings);
-        for (String label : selector.path("matchLabels").propertyNames()) {
+        return Field.warnings(object, whole -> topologyWarnings(whole.at("nodeTopology")));
+    }
+
+    private static void topologyWarnings(Field selector) {
+        NodeSelectorRules.warn(selector, false);
+        Field labels = selector.at("matchLabels");
+        for (String label : labels.value().propertyNames()) {
             String message = NodeLabels.deprecation(label);
             if (!message.isEmpty()) {
-                warnings.add("nodeTopology.matchLabels." + label + ": " + message);
+                labels.at(label).warn(message);
             }
         }
-        return warnings;
     }
 }

@@ -3,9 +3,6 @@ package io.jarnetes.apiserver.server.registry.validation;
 import io.jarnetes.kubemodel.syntax.IpAddress;
 import io.jarnetes.text.GoQuote;
 import java.math.BigInteger;
-import java.util.List;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.StringNode;
 
 /** Warnings about addresses and networks that are valid, but not in the usual form. */
 public final class AddressWarnings {
@@ -63,30 +60,6 @@ public final class AddressWarnings {
                     "IPv6 %s %s should be in RFC 5952 canonical format (%s)"
                             .formatted(inIpv6, GoQuote.of(field.text()), GoQuote.of(usual)));
         }
-    }
-
-    public static List<String> ip(String at, String value) {
-        return Field.warnings(StringNode.valueOf(value), ip -> ip(ip.called(at)));
-    }
-
-    public static List<String> cidr(String at, String value) {
-        return Field.warnings(StringNode.valueOf(value), cidr -> cidr(cidr.called(at)));
-    }
-
-    public static void ips(JsonNode list, String at, List<String> warnings) {
-        warnings.addAll(
-                Field.warnings(list, all -> all.called(at).items().forEach(AddressWarnings::ip)));
-    }
-
-    public static void ips(JsonNode list, String field, String at, List<String> warnings) {
-        warnings.addAll(
-                Field.warnings(
-                        list, all -> all.called(at).items().forEach(each -> ip(each.at(field)))));
-    }
-
-    public static void cidrs(JsonNode list, String at, List<String> warnings) {
-        warnings.addAll(
-                Field.warnings(list, all -> all.called(at).items().forEach(AddressWarnings::cidr)));
     }
 
     /** Whether an address has leading zeros, or is an IPv4 address in IPv6 form. */

@@ -1,10 +1,8 @@
 package io.jarnetes.apiserver.server.registry.validation;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.kubemodel.syntax.IpAddress;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.List;
-import tools.jackson.databind.JsonNode;
 
 /** The addresses of a load balancer in the status of a Service or Ingress. */
 public final class LoadBalancerStatus {
@@ -31,10 +29,6 @@ public final class LoadBalancerStatus {
         }
     }
 
-    public static void validate(JsonNode ingress, String at, boolean modes, FieldErrors errors) {
-        validate(new Field(ingress, at, errors), modes);
-    }
-
     private static void mode(Field mode, boolean hasIp) {
         if (!hasIp) {
             mode.forbiddenIfSet("may not be specified when `ip` is not set");
@@ -43,10 +37,6 @@ public final class LoadBalancerStatus {
         } else {
             mode.required("must be specified when `ip` is set");
         }
-    }
-
-    public static List<String> warnings(JsonNode object) {
-        return Field.warnings(object, LoadBalancerStatus::warn);
     }
 
     /** Warns of the addresses in a whole Service or Ingress. */

@@ -1,13 +1,11 @@
 package io.jarnetes.apiserver.server.registry.validation;
 
 import io.jarnetes.apiserver.server.errors.FieldError;
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -72,33 +70,6 @@ public final class MetaValidation {
         common(object.at("metadata"));
         wellFormed(object.at("metadata").at("finalizers"));
         validateFinalizers(object);
-    }
-
-    public static void validate(
-            ObjectNode object, boolean namespaced, NameRule rule, FieldErrors errors) {
-        validate(Field.of(object, errors), namespaced, rule);
-    }
-
-    public static void prefix(ObjectNode object, NameRule rule, FieldErrors errors) {
-        prefix(Field.of(object, errors), rule);
-    }
-
-    public static void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        validateUpdate(Field.of(object, errors), old);
-    }
-
-    public static void validateAgain(ObjectNode object, FieldErrors errors) {
-        validateAgain(Field.of(object, errors));
-    }
-
-    public static void validateFinalizers(ObjectNode object, FieldErrors errors) {
-        validateFinalizers(Field.of(object, errors));
-    }
-
-    public static void labels(Map<String, String> labels, String field, FieldErrors errors) {
-        ObjectNode tree = Trees.object();
-        labels.forEach(tree::put);
-        labels(new Field(tree, field, errors));
     }
 
     /** Checks the metadata in the template of a claim, which has only labels and annotations. */

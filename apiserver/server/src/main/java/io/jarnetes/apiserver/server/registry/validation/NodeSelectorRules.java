@@ -1,9 +1,6 @@
 package io.jarnetes.apiserver.server.registry.validation;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.kubemodel.syntax.NameRules;
-import java.util.List;
-import tools.jackson.databind.JsonNode;
 
 /** The rules of a NodeSelector, which pods, volumes and devices have. */
 public final class NodeSelectorRules {
@@ -16,10 +13,6 @@ public final class NodeSelectorRules {
             terms.required("must have at least one node selector term");
         }
         terms.items().forEach(term -> term(term, true));
-    }
-
-    public static void validate(JsonNode selector, String at, FieldErrors errors) {
-        validate(new Field(selector, at, errors));
     }
 
     /**
@@ -81,9 +74,5 @@ public final class NodeSelectorRules {
         for (String why : NameRules.labelValue(value.text())) {
             value.warn(value.text() + " is invalid, " + why);
         }
-    }
-
-    public static void warn(JsonNode term, String at, boolean values, List<String> warnings) {
-        warnings.addAll(Field.warnings(term, field -> warn(field.called(at), values)));
     }
 }

@@ -22,10 +22,6 @@ public final class SelectorRules {
         }
     }
 
-    public static void validate(JsonNode selector, String path, FieldErrors errors) {
-        validate(new Field(selector, path, errors));
-    }
-
     /** Checks a requirement's operator, and that the number of values fits it. */
     static void operator(Field requirement) {
         if (!OPERATORS.contains(requirement.at("operator").text())) {
@@ -69,9 +65,5 @@ public final class SelectorRules {
         if (!LabelSelector.of(selector).matches(Trees.map(labels.value()))) {
             labels.invalid("`selector` does not match template `labels`");
         }
-    }
-
-    public static void matchesTemplate(JsonNode selector, JsonNode labels, FieldErrors errors) {
-        matchesTemplate(selector, new Field(labels, "spec.template.metadata.labels", errors));
     }
 }

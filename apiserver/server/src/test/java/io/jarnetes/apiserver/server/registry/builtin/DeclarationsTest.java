@@ -127,7 +127,7 @@ class DeclarationsTest {
                 .forEach(path -> add(lines, "disabled", List.of(path)));
         add(lines, "selectors", new TreeSet<>(kind.selectors().fields().keySet()));
         add(lines, "aliases", new TreeMap<>(kind.selectors().aliases()).entrySet());
-        add(lines, "not owned by a write", kind.notOwned().get(""));
+        add(lines, "not owned by a write", kind.notOwned().getOrDefault("", List.of()));
         for (Subresource each : definition.subresources()) {
             add(
                     lines,

@@ -1,9 +1,6 @@
 package io.jarnetes.apiserver.server.registry.core.pods;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.validation.Field;
-import io.jarnetes.kubemodel.Trees;
-import tools.jackson.databind.JsonNode;
 
 /** Rules of pods that other kinds use, too. */
 public final class PodParts {
@@ -27,22 +24,6 @@ public final class PodParts {
     /** The same for any resource. */
     public static void resource(String name, Field amount) {
         amount.invalid(name, ResourceRules.anyName(name));
-    }
-
-    public static void tolerations(JsonNode tolerations, String path, FieldErrors errors) {
-        tolerations(new Field(tolerations, path, errors));
-    }
-
-    public static void resources(JsonNode resources, String path, FieldErrors errors) {
-        resources(new Field(resources, path, errors));
-    }
-
-    public static void containerResource(String name, String path, FieldErrors errors) {
-        containerResource(name, new Field(Trees.object(), path, errors));
-    }
-
-    public static void resource(String name, String path, FieldErrors errors) {
-        resource(name, new Field(Trees.object(), path, errors));
     }
 
     /** Whether limits of this resource may exceed the requests. */

@@ -1,6 +1,5 @@
 package io.jarnetes.apiserver.server.registry.core.pods;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
 import io.jarnetes.kubemodel.Trees;
@@ -9,7 +8,6 @@ import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** The rules of pods and of pod templates ({@code ValidatePodSpec} and what calls it). */
 public final class PodRules {
@@ -27,22 +25,6 @@ public final class PodRules {
      */
     public PodRules(boolean allowPrivileged) {
         this.allowPrivileged = allowPrivileged;
-    }
-
-    public void validateCreate(JsonNode pod, FieldErrors errors) {
-        validateCreate(Field.of(pod, errors));
-    }
-
-    public void validatePod(JsonNode pod, FieldErrors errors) {
-        validatePod(Field.of(pod, errors));
-    }
-
-    public void validateTemplate(JsonNode template, String path, FieldErrors errors) {
-        validateTemplate(new Field(template, path, errors));
-    }
-
-    public void validateUpdate(ObjectNode pod, ObjectNode old, FieldErrors errors) {
-        validateUpdate(Field.of(pod, errors), old);
     }
 
     /** Checks a new pod. */

@@ -11,7 +11,6 @@ import io.jarnetes.apiserver.server.storage.StoredObject;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -148,10 +147,16 @@ public final class Pods implements Strategy {
 
     @Override
     public List<String> statusWarnings(ObjectNode pod) {
-        List<String> warnings = new ArrayList<>();
-        AddressWarnings.ips(Trees.at(pod, "status", "podIPs"), "ip", "status.podIPs", warnings);
-        AddressWarnings.ips(Trees.at(pod, "status", "hostIPs"), "ip", "status.hostIPs", warnings);
-        return warnings;
+        return Field.warnings(
+                pod,
+                whole -> {
+                    for (String list : List.of("podIPs", "hostIPs")) {
+                        whole.at("status")
+                                .at(list)
+                                .items()
+                                .forEach(each -> AddressWarnings.ip(each.at("ip")));
+                    }
+                });
     }
 
     @Override

@@ -89,7 +89,7 @@ class PodRulesTest {
 
     private static List<String> errors(JsonNode template, boolean allowPrivileged) {
         FieldErrors errors = new FieldErrors();
-        new PodRules(allowPrivileged).validateTemplate(template, "template", errors);
+        new PodRules(allowPrivileged).validateTemplate(new Field(template, "template", errors));
         return errors.all().stream().map(FieldError::toString).toList();
     }
 }
