@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.registry.managedfields;
 
 import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.errors.StatusCause;
 import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
@@ -13,6 +14,8 @@ import java.util.function.Function;
 final class ApplyConflicts {
 
     private final Map<String, List<String>> pathsByManager = new TreeMap<>();
+    private int count;
+    private long characters;
 
     private ApplyConflicts() {}
 
@@ -28,7 +31,7 @@ final class ApplyConflicts {
             FieldSet contested =
                     each.fields().and(changes.apply(each.apiVersion()).written()).minus(free);
             if (!contested.isEmpty()) {
-                collect(
+                conflicts.collect(
                         contested,
                         "",
                         conflicts.pathsByManager.computeIfAbsent(
@@ -55,12 +58,12 @@ final class ApplyConflicts {
             }
         });
         String message =
-                causes.size() == 1
+                count == 1
                         ? "Apply failed with 1 conflict: "
                                 + causes.getFirst().message()
                                 + ": "
                                 + causes.getFirst().field()
-                        : "Apply failed with " + causes.size() + " conflicts: " + text;
+                        : "Apply failed with " + count + " conflicts: " + text;
         return ApiException.applyConflict(message, causes);
     }
 
@@ -75,16 +78,26 @@ final class ApplyConflicts {
         return name + " using " + entry.apiVersion();
     }
 
-    private static void collect(FieldSet set, String path, List<String> paths) {
+    /** Lists only the first conflicts if they are many, because each repeats its whole path. */
+    private void collect(FieldSet set, String path, List<String> paths) {
         // Upstream lists the members of a set before it descends into its children.
         set.children()
                 .forEach((element, child) -> {
                     if (child.member()) {
-                        paths.add(path + PathElements.text(element));
+                        count++;
+                        if (characters <= FieldErrors.MAX_CHARACTERS) {
+                            paths.add(path + PathElements.text(element));
+                            characters += paths.getLast().length();
+                        }
                     }
                 });
         set.children()
                 .forEach((element, child) ->
-                        collect(child, path + PathElements.text(element), paths));
+                        collect(
+                                child,
+                                characters <= FieldErrors.MAX_CHARACTERS
+                                        ? path + PathElements.text(element)
+                                        : "",
+                                paths));
     }
 }

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.registry.managedfields;
 
+import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.tree.GoText;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -19,6 +20,8 @@ final class TypedConfig {
 
     /** The steps to the current node; their texts are made only for an error. */
     private final List<Supplier<String>> path = new ArrayList<>();
+
+    private long characters;
 
     private TypedConfig(boolean unique) {
         this.unique = unique;
@@ -144,7 +147,12 @@ final class TypedConfig {
     }
 
     private void error(String what) {
-        errors.add(
-                path.stream().map(Supplier::get).collect(Collectors.joining("", "", ": ")) + what);
+        // Every error repeats its path, which may be nearly as long as the whole object.
+        if (characters <= FieldErrors.MAX_CHARACTERS) {
+            errors.add(
+                    path.stream().map(Supplier::get).collect(Collectors.joining("", "", ": "))
+                            + what);
+            characters += errors.getLast().length();
+        }
     }
 }
