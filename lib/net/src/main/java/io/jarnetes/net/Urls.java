@@ -1,7 +1,9 @@
 package io.jarnetes.net;
 
+import io.jarnetes.text.GoUrl;
 import java.io.File;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -103,7 +105,7 @@ public final class Urls {
      */
     public static boolean isPeerUrl(String url) {
         Matcher parts = URL.matcher(url.strip());
-        if (!parts.matches()) {
+        if (!parts.matches() || !isReadable(url)) {
             return false;
         }
         String authority = parts.group(2);
@@ -114,5 +116,32 @@ public final class Urls {
             case "unix", "unixs" -> hostPort.matches();
             default -> false;
         };
+    }
+
+    private static boolean isReadable(String url) {
+        try {
+            ofMember(url);
+            return true;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Reads the URL of a member of etcd. Data directories may hold forms that only Java accepts,
+     * such as {@code [fe80::1%eth0]}, and a member must still start with them.
+     *
+     * @throws IllegalArgumentException with Go's message
+     */
+    public static URI ofMember(String url) {
+        try {
+            return GoUrl.uri(url.strip());
+        } catch (IllegalArgumentException refusedByGo) {
+            try {
+                return new URI(url.strip());
+            } catch (URISyntaxException _) {
+                throw refusedByGo;
+            }
+        }
     }
 }

@@ -53,7 +53,7 @@ public record EtcdClientConfig(
             return URI.create(
                     scheme + "://" + Urls.socketFile(target.address()).toUri().getRawPath());
         }
-        return URI.create(
+        return Urls.ofMember(
                 target.address().contains("://") ? endpoint : scheme + "://" + target.address());
     }
 

@@ -43,7 +43,7 @@ import io.jarnetes.etcd.server.v3rpc.ClientPort;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.etcd.storage.v2store.V2Store;
-import io.jarnetes.text.GoUrl;
+import io.jarnetes.net.Urls;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Clock;
@@ -237,7 +237,7 @@ public final class EtcdServer implements AutoCloseable {
 
     private void startCore() {
         for (Member remote : boot.remotes()) {
-            List<URI> urls = remote.peerUrls().stream().map(GoUrl::uri).toList();
+            List<URI> urls = remote.peerUrls().stream().map(Urls::ofMember).toList();
             transport.addRemote(remote.id(), urls);
         }
         transport.start();

@@ -2,7 +2,6 @@ package io.jarnetes.etcd.ctl.etcdutl;
 
 import io.jarnetes.etcd.ctl.command.ExitException;
 import io.jarnetes.net.Urls;
-import io.jarnetes.text.GoUrl;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -29,7 +28,7 @@ public final class PeerUrls {
     private static String parse(String word) {
         URI uri;
         try {
-            uri = GoUrl.uri(word);
+            uri = Urls.ofMember(word);
         } catch (IllegalArgumentException e) {
             throw new ExitException(String.valueOf(e.getMessage()));
         }

@@ -2,7 +2,6 @@ package io.jarnetes.etcd.server.boot;
 
 import io.jarnetes.etcd.server.net.Sockets;
 import io.jarnetes.net.Urls;
-import io.jarnetes.text.GoUrl;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -53,7 +52,7 @@ final class PeerUrls {
         TreeSet<String> found = new TreeSet<>();
         try {
             for (String url : urls) {
-                URI uri = GoUrl.uri(url);
+                URI uri = Urls.ofMember(url);
                 if (Sockets.isUnix(uri)) {
                     found.add(url);
                     continue;

@@ -2,7 +2,6 @@ package io.jarnetes.etcd.server.config;
 
 import io.jarnetes.etcd.server.net.Sockets;
 import io.jarnetes.net.Urls;
-import io.jarnetes.text.GoUrl;
 import io.netty.util.NetUtil;
 import java.net.URI;
 import java.util.ArrayList;
@@ -40,7 +39,7 @@ public final class UrlFlag {
     }
 
     static URI url(String word) {
-        URI url = GoUrl.uri(word.strip());
+        URI url = Urls.ofMember(word);
         String scheme = String.valueOf(url.getScheme());
         if (scheme.equals("unix") || scheme.equals("unixs")) {
             return url;

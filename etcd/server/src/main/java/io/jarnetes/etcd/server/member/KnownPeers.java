@@ -6,7 +6,7 @@ import io.jarnetes.etcd.server.metrics.ServerMetrics;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
 import io.jarnetes.etcd.server.peer.Transport;
 import io.jarnetes.etcd.storage.membership.Member;
-import io.jarnetes.text.GoUrl;
+import io.jarnetes.net.Urls;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
@@ -89,7 +89,7 @@ final class KnownPeers {
             network.removePeer(id);
             return;
         }
-        List<URI> urls = member.peerUrls().stream().map(GoUrl::uri).toList();
+        List<URI> urls = member.peerUrls().stream().map(Urls::ofMember).toList();
         List<URI> before = reached.put(id, urls);
         if (before == null) {
             network.addPeer(id, urls);

@@ -9,7 +9,7 @@ import io.jarnetes.etcd.server.net.Sockets;
 import io.jarnetes.etcd.server.peer.PeerErrors;
 import io.jarnetes.etcd.storage.membership.Member;
 import io.jarnetes.etcd.storage.membership.MemberJson;
-import io.jarnetes.text.GoUrl;
+import io.jarnetes.net.Urls;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -262,6 +262,6 @@ public final class PeerClient implements RemoteCluster {
     }
 
     private static URI at(String peerUrl, String path) {
-        return URI.create(Sockets.base(GoUrl.uri(peerUrl)) + path);
+        return URI.create(Sockets.base(Urls.ofMember(peerUrl)) + path);
     }
 }

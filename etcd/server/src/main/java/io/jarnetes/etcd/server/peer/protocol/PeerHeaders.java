@@ -2,7 +2,6 @@ package io.jarnetes.etcd.server.peer.protocol;
 
 import io.jarnetes.etcd.raft.message.Ids;
 import io.jarnetes.net.Urls;
-import io.jarnetes.text.GoUrl;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.net.URI;
 import java.util.ArrayList;
@@ -75,7 +74,7 @@ public final class PeerHeaders {
 
     private static @Nullable URI uri(String text) {
         try {
-            return GoUrl.uri(text);
+            return Urls.ofMember(text);
         } catch (IllegalArgumentException e) {
             return null;
         }
