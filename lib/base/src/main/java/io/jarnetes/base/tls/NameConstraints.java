@@ -1,8 +1,8 @@
 package io.jarnetes.base.tls;
 
-import io.jarnetes.text.GoUrl;
 import io.jarnetes.text.pem.DerReader;
 import io.netty.util.NetUtil;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -189,7 +189,8 @@ final class NameConstraints {
 
     private static String host(String url) {
         try {
-            return GoUrl.parse(url).hostname().toLowerCase(Locale.ROOT);
+            String host = URI.create(url).getHost();
+            return host == null ? "" : host.toLowerCase(Locale.ROOT);
         } catch (IllegalArgumentException e) {
             return "";
         }
