@@ -150,6 +150,9 @@ final class DocumentParser {
 
     /** In the value, two escaped halves look like the character itself, so this reads the text. */
     private static boolean escapesSurrogate(ScalarEvent quoted) {
+        if (quoted.getValue().chars().noneMatch(c -> Character.isSurrogate((char) c))) {
+            return false;
+        }
         int[] text = quoted.getEndMark().getBuffer();
         int closing = quoted.getEndMark().getPointer() - 1;
         // The event begins at its anchor or tag, and a comment may follow those.
