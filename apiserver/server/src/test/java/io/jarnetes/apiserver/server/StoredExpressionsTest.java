@@ -15,7 +15,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Expressions that a write can't add, but that an older release has stored, keep working. */
+/**
+ * An older release may have stored expressions that a write can no longer add. Their CRD or policy
+ * is still served, and can be updated and deleted.
+ */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class StoredExpressionsTest {

@@ -63,7 +63,7 @@ public final class Expressions {
         return new Expressions(checker.withBindings(), origin);
     }
 
-    /** A copy that takes all expressions for stored ones, even while a write is validated. */
+    /** A copy that treats every expression as already stored, even while a write is validated. */
     public Expressions stored() {
         return new Expressions(checker, Origin.STORED);
     }

@@ -13,7 +13,9 @@ public final class FieldErrors {
     public static final FieldError TOO_MANY =
             new FieldError(FieldError.Type.TOO_MANY, "<nil>", null, "further errors are not shown");
 
-    /** How much is said about one object. Whoever collects texts for this list stops there too. */
+    /**
+     * The limit for the text of all errors about one object. Other collectors of errors share it.
+     */
     public static final int MAX_CHARACTERS = 1 << 20;
 
     private long characters;
@@ -28,7 +30,7 @@ public final class FieldErrors {
         }
     }
 
-    /** Whether the list hasn't got its end yet. */
+    /** False once the list ends with {@link #TOO_MANY}. */
     private boolean hasRoom() {
         return errors.isEmpty() || !errors.getLast().equals(TOO_MANY);
     }

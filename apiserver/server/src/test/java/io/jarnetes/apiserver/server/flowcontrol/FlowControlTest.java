@@ -106,7 +106,7 @@ class FlowControlTest {
         Map<String, ObjectNode> levels = new HashMap<>();
         try (InputStream in =
                 Informer.class.getResourceAsStream(
-                        "/io/jarnetes/apiserver/server/registry/rules/flowcontrol.json")) {
+                        "/io/jarnetes/apiserver/server/registry/flowcontrol/flowcontrol.json")) {
             MAPPER.readTree(in)
                     .path("prioritylevelconfigurations")
                     .properties()

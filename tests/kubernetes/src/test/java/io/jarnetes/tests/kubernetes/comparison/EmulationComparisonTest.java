@@ -72,8 +72,8 @@ class EmulationComparisonTest {
     static Stream<Both<List<String>>> flags() {
         List<String> older = new ArrayList<>(List.of("--emulated-version=kube=1.33"));
         if (UpstreamVersion.chosen() == UpstreamVersion.SERVED) {
-            // By default we follow a real 1.33, and are compatible with 1.32. Upstream's 1.36
-            // isn't.
+            // Like a real 1.33, we stay compatible with 1.32 by default. Upstream's 1.36 doesn't,
+            // so both get the flag.
             older.add("--min-compatibility-version=1.33");
         }
         String newer = "--emulated-version=1.34";

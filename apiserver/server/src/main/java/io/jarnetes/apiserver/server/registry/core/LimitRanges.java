@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** LimitRanges. */
+/** LimitRanges: bounds and defaults for the resources of containers, Pods and PVCs. */
 public final class LimitRanges implements Strategy {
 
     public static final Declaration KIND =

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Nodes. */
+/** Nodes: taints, address ranges, and the resources in their status. */
 public final class Nodes implements Strategy {
 
     public static final Declaration KIND =

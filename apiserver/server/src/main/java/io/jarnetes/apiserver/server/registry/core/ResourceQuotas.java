@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** ResourceQuotas. */
+/** ResourceQuotas: limits for a namespace, and the scopes to which they apply. */
 public final class ResourceQuotas implements Strategy {
 
     public static final Declaration KIND =

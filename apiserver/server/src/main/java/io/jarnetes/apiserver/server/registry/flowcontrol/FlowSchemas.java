@@ -18,7 +18,7 @@ public final class FlowSchemas implements Strategy {
             Declaration.of("flowcontrol.apiserver.k8s.io", "flowschemas")
                     .prefixInUpdates()
                     .generation(Generation.SPEC)
-                    .statusKeeps("metadata")
+                    .notOwned("status", "spec", "metadata")
                     .strategy(_ -> new FlowSchemas());
 
     private static final int MAX_PRECEDENCE = 10_000;

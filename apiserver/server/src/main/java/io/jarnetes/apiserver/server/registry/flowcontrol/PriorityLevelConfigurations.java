@@ -16,7 +16,7 @@ public final class PriorityLevelConfigurations implements Strategy {
             Declaration.of("flowcontrol.apiserver.k8s.io", "prioritylevelconfigurations")
                     .prefixInUpdates()
                     .generation(Generation.SPEC)
-                    .statusKeeps("metadata")
+                    .notOwned("status", "spec", "metadata")
                     .strategy(_ -> new PriorityLevelConfigurations());
 
     private static final int MAX_QUEUES = 10_000_000;

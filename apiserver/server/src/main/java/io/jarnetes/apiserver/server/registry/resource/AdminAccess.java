@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
  * Admin access reaches devices that others are using, so only claims in namespaces with a label may
  * ask for it or be given it.
  */
-public record AdminAccess(Registry registry) implements WriteGuard {
+record AdminAccess(Registry registry) implements WriteGuard {
 
     private static final String LABEL = "resource.kubernetes.io/admin-access";
 

@@ -14,7 +14,7 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /** Requests for devices: ResourceClaims, their templates, and the DeviceClasses that they name. */
-public final class ClaimRules {
+final class ClaimRules {
 
     private static final int MAX_ALTERNATIVES = 8;
     private static final String ONE_KIND =
@@ -22,7 +22,7 @@ public final class ClaimRules {
 
     private ClaimRules() {}
 
-    public static void claim(Field claim) {
+    static void claim(Field claim) {
         Field devices = claim.at("spec").at("devices");
         Set<String> names = requestNames(claim.value());
         set(devices.at("requests"), MAX_ITEMS, "name", ClaimRules::request);

@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The status of a ResourceClaim: its devices, who uses them, and what their drivers report. */
-public final class ClaimStatusRules {
+final class ClaimStatusRules {
 
     private static final int MAX_CONSUMERS = 256;
     private static final int MAX_CONDITIONS = 8;
@@ -33,7 +33,7 @@ public final class ClaimStatusRules {
     private ClaimStatusRules() {}
 
     /** Removes what drivers have reported about devices that the claim gives back. */
-    public static void dropDeallocated(ObjectNode claim, JsonNode old) {
+    static void dropDeallocated(ObjectNode claim, JsonNode old) {
         if (claim.at("/status/devices") instanceof ArrayNode devices) {
             Set<JsonNode> released = allocated(old);
             released.removeAll(allocated(claim));
@@ -55,7 +55,7 @@ public final class ClaimStatusRules {
                 .put("ShareID", Trees.text(device, "shareID"));
     }
 
-    public static void validate(Field claim, JsonNode old) {
+    static void validate(Field claim, JsonNode old) {
         Field status = claim.at("status");
         Field consumers = status.at("reservedFor");
         set(

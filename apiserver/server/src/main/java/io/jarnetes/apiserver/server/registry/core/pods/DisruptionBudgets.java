@@ -26,7 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
  * status.disruptionsAllowed} how many pods may be evicted. Each eviction checks and decrements this
  * number in a single conditional write, and the controller counts again later.
  */
-public final class DisruptionBudgets {
+final class DisruptionBudgets {
 
     private static final GroupResource BUDGETS =
             new GroupResource("policy", "poddisruptionbudgets");
@@ -38,7 +38,7 @@ public final class DisruptionBudgets {
 
     private final Registry registry;
 
-    public DisruptionBudgets(Registry registry) {
+    DisruptionBudgets(Registry registry) {
         this.registry = registry;
     }
 

@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code pods/eviction}: deletes a pod if its disruption budget allows it. */
-public final class EvictionStore implements Store {
+final class EvictionStore implements Store {
 
     /** Pods in these phases do no work that a budget could protect. */
     private static final Set<String> UNGUARDED = Set.of("Succeeded", "Failed", "Pending");
@@ -31,7 +31,7 @@ public final class EvictionStore implements Store {
     private final GenericStore pods;
     private final DisruptionBudgets budgets;
 
-    public EvictionStore(GenericStore pods, DisruptionBudgets budgets) {
+    EvictionStore(GenericStore pods, DisruptionBudgets budgets) {
         this.pods = pods;
         this.budgets = budgets;
     }

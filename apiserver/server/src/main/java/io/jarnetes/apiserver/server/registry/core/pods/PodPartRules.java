@@ -9,7 +9,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The rules for changing a pod by {@code pods/ephemeralcontainers} and {@code pods/resize}. */
-public final class PodPartRules {
+final class PodPartRules {
 
     private static final List<String> LISTS = List.of("containers", "initContainers");
 
@@ -18,7 +18,7 @@ public final class PodPartRules {
     private PodPartRules() {}
 
     /** Ephemeral containers can only be added; a patch may have changed their order. */
-    public static void ephemeralContainers(Field pod, JsonNode old) {
+    static void ephemeralContainers(Field pod, JsonNode old) {
         Field containers = pod.at("spec").at("ephemeralContainers");
         for (JsonNode before : old.path("spec").path("ephemeralContainers")) {
             String name = Trees.text(before, "name");
@@ -34,7 +34,7 @@ public final class PodPartRules {
     }
 
     /** Only requests and limits of cpu and memory can change, and none can be removed. */
-    public static void resize(Field pod, JsonNode old) {
+    static void resize(Field pod, JsonNode old) {
         Field spec = pod.at("spec");
         JsonNode before = old.path("spec");
         String stored = Trees.text(old, "status", "qosClass");

@@ -28,7 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
  * <p>The stored ServiceCIDRs say which addresses there are. The flag only decides the families, and
  * stands in for the ServiceCIDR {@code kubernetes} while that doesn't exist.
  */
-public final class ClusterIps {
+final class ClusterIps {
 
     private static final String FAMILY_LABEL = "ipaddress.kubernetes.io/ip-family";
     static final String MANAGER_LABEL = "ipaddress.kubernetes.io/managed-by";

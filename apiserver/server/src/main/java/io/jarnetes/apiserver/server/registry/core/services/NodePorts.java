@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
  * RangeAllocation} whose data is a big-endian number: bit i stands for port first + i. The object
  * names its own range, which is another after {@code --service-node-port-range} has changed.
  */
-public final class NodePorts {
+final class NodePorts {
 
     static final String TAKEN = "provided port is already allocated";
 
@@ -41,7 +41,7 @@ public final class NodePorts {
      * @param first of {@code --service-node-port-range}
      * @param size how many ports there are
      */
-    public NodePorts(ResourceStorage ranges, int first, int size, RandomGenerator random) {
+    NodePorts(ResourceStorage ranges, int first, int size, RandomGenerator random) {
         this.ranges = ranges;
         this.first = first;
         this.size = size;

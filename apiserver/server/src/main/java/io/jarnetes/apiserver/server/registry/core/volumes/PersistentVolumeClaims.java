@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** PersistentVolumeClaims. */
+/** PersistentVolumeClaims: their data sources, and what may change once they are bound. */
 public final class PersistentVolumeClaims implements Strategy {
 
     public static final Declaration KIND =

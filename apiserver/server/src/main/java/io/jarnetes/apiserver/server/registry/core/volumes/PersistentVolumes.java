@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** PersistentVolumes. */
+/** PersistentVolumes: one source, a capacity, and the time at which the phase last changed. */
 public final class PersistentVolumes implements Strategy {
 
     public static final Declaration KIND =

@@ -1,7 +1,4 @@
-/**
- * The rules of PersistentVolumes, of their claims, and of the drivers that pods can also use
- * directly. All of them are pure functions.
- */
+/** PersistentVolumes, their claims, and the drivers that Pods can also use directly. */
 @NullMarked
 package io.jarnetes.apiserver.server.registry.core.volumes;
 
