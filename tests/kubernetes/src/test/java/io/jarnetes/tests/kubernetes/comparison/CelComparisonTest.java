@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -98,12 +99,13 @@ class CelComparisonTest {
                         .replaceAll(run ->
                                 Matcher.quoteReplacement(
                                         run.group(1).repeat(Integer.parseInt(run.group(2)))));
-        if (!each.place().equals("value")) {
-            return send(servers, places.get(each.place()), text);
+        boolean value = each.place().equals("value");
+        Place place = Objects.requireNonNull(places.get(value ? "rule" : each.place()));
+        if (!value) {
+            return send(servers, place, text);
         }
         // The error about the missing key shows the value.
         String rule = "{'': true}['%s'.format([dyn(" + text + ")])]";
-        Place place = places.get("rule");
         Both<String> compiled = send(servers, place, rule);
         if (!compiled.all(answer -> answer.startsWith("201"))) {
             return compiled;
