@@ -101,9 +101,7 @@ public final class PriorityLevelConfigurations implements Strategy {
                     queuing.required("must not be empty if limited.limitResponse.type is Limited");
                 }
             }
-            default ->
-                    response.at("type")
-                            .notSupported(response.at("type").text(), List.of("Queue", "Reject"));
+            default -> response.at("type").oneOf(List.of("Queue", "Reject"));
         }
         lendable(limited);
         notNegative(
