@@ -16,9 +16,11 @@ import io.jarnetes.apiserver.server.http.Loops;
 import io.jarnetes.apiserver.server.options.ApiServerConfig;
 import io.jarnetes.apiserver.server.options.RuntimeConfig;
 import io.jarnetes.apiserver.server.registry.Environment;
+import io.jarnetes.apiserver.server.registry.FieldManager;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.Served;
 import io.jarnetes.apiserver.server.registry.ServedResources;
+import io.jarnetes.apiserver.server.registry.builtin.BuiltInKinds;
 import io.jarnetes.apiserver.server.registry.builtin.BuiltInRegistry;
 import io.jarnetes.apiserver.server.registry.conversion.BuiltInConverter;
 import io.jarnetes.apiserver.server.registry.declaration.ServiceSettings;
@@ -151,7 +153,9 @@ interface StorageModule {
             Clock clock,
             RandomGenerator random,
             Defaulting defaulting,
-            SchemaFieldManager fieldManager) {
+            Schema schema,
+            TreeCodec codec) {
+        FieldManager fieldManager = new SchemaFieldManager(new BuiltInKinds(schema, codec), codec);
         return new Environment(clock, random, defaulting, fieldManager);
     }
 

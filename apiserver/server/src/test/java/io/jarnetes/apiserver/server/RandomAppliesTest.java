@@ -7,7 +7,7 @@ import io.jarnetes.apiserver.schema.codec.MediaType;
 import io.jarnetes.apiserver.schema.codec.RawTree;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.registry.managedfields.BuiltInKinds;
+import io.jarnetes.apiserver.server.registry.builtin.BuiltInKinds;
 import io.jarnetes.apiserver.server.registry.managedfields.SchemaFieldManager;
 import io.jarnetes.apiserver.server.registry.managedfields.ServerSideApply;
 import io.jarnetes.kubemodel.Json;
@@ -65,7 +65,8 @@ class RandomAppliesTest {
 
     @Test
     void managedFields() {
-        SchemaFieldManager manager = new SchemaFieldManager(Schema.builtIn(), codec);
+        SchemaFieldManager manager =
+                new SchemaFieldManager(new BuiltInKinds(Schema.builtIn(), codec), codec);
         ObjectNode live = apply(Json.parse(POD), Json.parse(POD), "a");
         RandomInput.ofText("managedFields", List.of(FIELDS), TOKENS)
                 .refusedWith(DecodeException.class, ApiException.class)

@@ -31,7 +31,7 @@ import io.jarnetes.apiserver.server.http.answers.Documents;
 import io.jarnetes.apiserver.server.http.answers.PathMux;
 import io.jarnetes.apiserver.server.http.answers.StatusEncoder;
 import io.jarnetes.apiserver.server.printers.Tables;
-import io.jarnetes.apiserver.server.registry.managedfields.BuiltInKinds;
+import io.jarnetes.apiserver.server.registry.builtin.BuiltInKinds;
 import io.jarnetes.apiserver.server.registry.managedfields.ServerSideApply;
 import io.jarnetes.apiserver.server.routes.NonResourcePaths;
 import io.jarnetes.apiserver.server.routes.PublicAddress;

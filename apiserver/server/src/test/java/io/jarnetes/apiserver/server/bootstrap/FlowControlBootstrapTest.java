@@ -11,11 +11,11 @@ import io.jarnetes.apiserver.server.registry.DeleteOptions;
 import io.jarnetes.apiserver.server.registry.Environment;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.RequestContext;
+import io.jarnetes.apiserver.server.registry.builtin.BuiltInKinds;
 import io.jarnetes.apiserver.server.registry.builtin.BuiltInRegistry;
 import io.jarnetes.apiserver.server.registry.conversion.BuiltInConverter;
 import io.jarnetes.apiserver.server.registry.declaration.SchemaCheck;
 import io.jarnetes.apiserver.server.registry.declaration.ServiceSettings;
-import io.jarnetes.apiserver.server.registry.managedfields.BuiltInKinds;
 import io.jarnetes.apiserver.server.registry.managedfields.SchemaFieldManager;
 import io.jarnetes.apiserver.server.registry.managedfields.ServerSideApply;
 import io.jarnetes.apiserver.server.storage.FakeEtcdKv;
@@ -60,7 +60,7 @@ class FlowControlBootstrapTest {
                         clock,
                         new Random(1),
                         new Defaults(schema, clock),
-                        new SchemaFieldManager(schema, codec));
+                        new SchemaFieldManager(new BuiltInKinds(schema, codec), codec));
         Registry registry =
                 BuiltInRegistry.create(
                         ResourceTable.builtIn(),

@@ -21,11 +21,11 @@ import io.jarnetes.apiserver.server.nodes.TestNodes;
 import io.jarnetes.apiserver.server.printers.Tables;
 import io.jarnetes.apiserver.server.registry.Environment;
 import io.jarnetes.apiserver.server.registry.Registry;
+import io.jarnetes.apiserver.server.registry.builtin.BuiltInKinds;
 import io.jarnetes.apiserver.server.registry.builtin.BuiltInRegistry;
 import io.jarnetes.apiserver.server.registry.conversion.BuiltInConverter;
 import io.jarnetes.apiserver.server.registry.declaration.SchemaCheck;
 import io.jarnetes.apiserver.server.registry.declaration.ServiceSettings;
-import io.jarnetes.apiserver.server.registry.managedfields.BuiltInKinds;
 import io.jarnetes.apiserver.server.registry.managedfields.SchemaFieldManager;
 import io.jarnetes.apiserver.server.registry.managedfields.ServerSideApply;
 import io.jarnetes.apiserver.server.storage.Storage;
@@ -85,7 +85,7 @@ final class TestApi implements AutoCloseable {
                         clock,
                         new Random(42),
                         new Defaults(schema, clock),
-                        new SchemaFieldManager(schema, codec));
+                        new SchemaFieldManager(new BuiltInKinds(schema, codec), codec));
         registry =
                 BuiltInRegistry.create(
                         table,

@@ -15,6 +15,7 @@ import io.jarnetes.apiserver.server.authorization.EscalationCheck;
 import io.jarnetes.apiserver.server.authorization.RbacAuthorizer;
 import io.jarnetes.apiserver.server.authorization.RbacPolicy;
 import io.jarnetes.apiserver.server.errors.FieldError;
+import io.jarnetes.apiserver.server.registry.builtin.BuiltInKinds;
 import io.jarnetes.apiserver.server.registry.builtin.BuiltInRegistry;
 import io.jarnetes.apiserver.server.registry.conversion.BuiltInConverter;
 import io.jarnetes.apiserver.server.registry.core.pods.PodWarnings;
@@ -91,7 +92,7 @@ class GuardsTest {
                                 clock,
                                 new Random(1),
                                 defaults,
-                                new SchemaFieldManager(schema, codec)),
+                                new SchemaFieldManager(new BuiltInKinds(schema, codec), codec)),
                         new BuiltInConverter(codec),
                         3600,
                         new ServiceSettings(

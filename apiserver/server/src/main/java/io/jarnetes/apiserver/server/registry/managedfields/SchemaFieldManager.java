@@ -1,13 +1,11 @@
 package io.jarnetes.apiserver.server.registry.managedfields;
 
 import io.jarnetes.apiserver.schema.GroupVersionKind;
-import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.registry.FieldManager;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
-import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,11 +29,6 @@ public final class SchemaFieldManager implements FieldManager {
     private final Map<GroupVersionKind, ObjectNode> blanks = new ConcurrentHashMap<>();
 
     /** For the built-in kinds. */
-    @Inject
-    public SchemaFieldManager(Schema schema, TreeCodec codec) {
-        this(new BuiltInKinds(schema, codec), codec);
-    }
-
     public SchemaFieldManager(ManagedKinds kinds, TreeCodec codec) {
         this.kinds = kinds;
         this.codec = codec;

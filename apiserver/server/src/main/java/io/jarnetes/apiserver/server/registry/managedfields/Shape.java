@@ -1,5 +1,7 @@
 package io.jarnetes.apiserver.server.registry.managedfields;
 
+import io.jarnetes.apiserver.schema.Schema;
+import io.jarnetes.apiserver.schema.TypeSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -74,5 +76,10 @@ public interface Shape {
         return (value.isArray() || value.isNull()) && list() == Form.SEPARABLE
                 ? Kind.LIST
                 : Kind.LEAF;
+    }
+
+    /** The shape of a whole object of a built-in kind. */
+    static Shape ofBuiltIn(Schema schema, TypeSchema type) {
+        return BuiltInShape.root(schema, type);
     }
 }

@@ -6,6 +6,7 @@ import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.server.registry.builtin.BuiltInKinds;
 import io.jarnetes.kubemodel.Trees;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.ObjectNode;

@@ -7,6 +7,7 @@ import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.codec.DecodeException;
 import io.jarnetes.apiserver.schema.codec.MediaType;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
+import io.jarnetes.apiserver.server.registry.builtin.BuiltInKinds;
 import io.jarnetes.kubemodel.Trees;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -17,7 +18,8 @@ class SchemaFieldManagerTest {
 
     private final Schema schema = Schema.builtIn();
     private final TreeCodec codec = TreeCodec.of(schema);
-    private final SchemaFieldManager manager = new SchemaFieldManager(schema, codec);
+    private final SchemaFieldManager manager =
+            new SchemaFieldManager(new BuiltInKinds(schema, codec), codec);
 
     private ObjectNode read(String yaml, String version, String kind) throws DecodeException {
         GroupVersionKind expected = new GroupVersionKind("apps", version, kind);

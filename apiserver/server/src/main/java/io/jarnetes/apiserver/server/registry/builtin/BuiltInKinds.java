@@ -1,4 +1,4 @@
-package io.jarnetes.apiserver.server.registry.managedfields;
+package io.jarnetes.apiserver.server.registry.builtin;
 
 import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.schema.ResourceDefinition;
@@ -7,8 +7,9 @@ import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.schema.conversion.Conversion;
 import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.registry.builtin.Declarations;
 import io.jarnetes.apiserver.server.registry.declaration.Declaration;
+import io.jarnetes.apiserver.server.registry.managedfields.ManagedKinds;
+import io.jarnetes.apiserver.server.registry.managedfields.Shape;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -35,7 +36,7 @@ public final class BuiltInKinds implements ManagedKinds {
 
     @Override
     public @Nullable Shape shape(GroupVersionKind kind) {
-        return schema.type(kind).map(type -> BuiltInShape.root(schema, type)).orElse(null);
+        return schema.type(kind).map(type -> Shape.ofBuiltIn(schema, type)).orElse(null);
     }
 
     @Override
