@@ -8,55 +8,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.cel.common.types.CelType;
 import io.jarnetes.apiserver.server.cel.values.EvaluationException;
 import io.jarnetes.apiserver.server.cel.values.Opaque;
-import io.jarnetes.text.GoQuote;
-import io.jarnetes.text.GoStrconv;
-import java.math.BigInteger;
-import java.util.List;
-import java.util.Locale;
-import java.util.regex.Pattern;
+import io.jarnetes.text.Semver;
 
 /** Semantic versions, such as {@code semver("1.2.3-rc.1")}. */
 final class Versions {
 
     private static final String NAME = "kubernetes.Semver";
     private static final CelType SEMVER = Library.opaque(NAME);
-    private static final Pattern IDENTIFIER = Pattern.compile("[0-9A-Za-z-]*");
-    private static final Pattern NUMBER = Pattern.compile("[0-9]*");
 
-    /** Build metadata isn't kept, because it doesn't count in comparisons. */
-    private record Semver(long major, long minor, long patch, List<String> pre)
-            implements Opaque, Comparable<Semver> {
+    private record Version(Semver value) implements Opaque {
 
         @Override
         public String typeName() {
             return NAME;
-        }
-
-        @Override
-        public int compareTo(Semver other) {
-            int order = Long.compareUnsigned(major, other.major);
-            order = order == 0 ? Long.compareUnsigned(minor, other.minor) : order;
-            order = order == 0 ? Long.compareUnsigned(patch, other.patch) : order;
-            if (order != 0 || pre.isEmpty() || other.pre.isEmpty()) {
-                // A release comes after its pre-releases.
-                return order == 0 ? Boolean.compare(pre.isEmpty(), other.pre.isEmpty()) : order;
-            }
-            for (int i = 0; i < Math.min(pre.size(), other.pre.size()); i++) {
-                int parts = compareParts(pre.get(i), other.pre.get(i));
-                if (parts != 0) {
-                    return parts;
-                }
-            }
-            return Integer.compare(pre.size(), other.pre.size());
-        }
-
-        private static int compareParts(String left, String right) {
-            boolean number = NUMBER.matcher(left).matches();
-            boolean otherNumber = NUMBER.matcher(right).matches();
-            if (number && otherNumber) {
-                return new BigInteger(left).compareTo(new BigInteger(right));
-            }
-            return number == otherNumber ? Integer.signum(left.compareTo(right)) : number ? -1 : 1;
         }
     }
 
@@ -84,9 +48,9 @@ final class Versions {
                         a -> is(a[0], (Boolean) a[1]),
                         STRING,
                         BOOL)
-                .member("major", "semver_major", INT, a -> ((Semver) a[0]).major(), SEMVER)
-                .member("minor", "semver_minor", INT, a -> ((Semver) a[0]).minor(), SEMVER)
-                .member("patch", "semver_patch", INT, a -> ((Semver) a[0]).patch(), SEMVER)
+                .member("major", "semver_major", INT, a -> value(a[0]).major(), SEMVER)
+                .member("minor", "semver_minor", INT, a -> value(a[0]).minor(), SEMVER)
+                .member("patch", "semver_patch", INT, a -> value(a[0]).patch(), SEMVER)
                 .member(
                         "isGreaterThan",
                         "semver_is_greater_than",
@@ -111,7 +75,7 @@ final class Versions {
     }
 
     private static int compare(Object[] arguments) {
-        return ((Semver) arguments[0]).compareTo((Semver) arguments[1]);
+        return value(arguments[0]).compareTo(value(arguments[1]));
     }
 
     private static boolean is(Object text, boolean tolerant) {
@@ -123,68 +87,16 @@ final class Versions {
         }
     }
 
-    private static Semver parse(String given, boolean tolerant) throws EvaluationException {
-        String text = tolerant ? completed(given) : given;
-        String[] parts = text.split("\\.", 3);
-        if (parts.length < 3) {
-            throw new EvaluationException(
-                    text.isEmpty()
-                            ? "Version string empty"
-                            : "No Major.Minor.Patch elements found");
-        }
-        String[] build = parts[2].split("\\+", 2);
-        String[] pre = build[0].split("-", 2);
-        Semver version =
-                new Semver(
-                        number(parts[0], "Major number"),
-                        number(parts[1], "Minor number"),
-                        number(pre[0], "Patch number"),
-                        identifiers(pre));
-        for (String each : version.pre()) {
-            checkIdentifier(each, "Prerelease");
-            if (NUMBER.matcher(each).matches()) {
-                number(each, "Numeric PreRelease version");
-            }
-        }
-        for (String each : identifiers(build)) {
-            checkIdentifier(each, "Build meta data");
-        }
-        return version;
-    }
-
-    private static List<String> identifiers(String[] halves) {
-        return halves.length == 1 ? List.of() : List.of(halves[1].split("\\.", -1));
-    }
-
-    private static long number(String text, String what) throws EvaluationException {
-        checkCharacters(text, NUMBER, what);
-        if (text.length() > 1 && text.startsWith("0")) {
-            throw new EvaluationException(
-                    what + " must not contain leading zeroes " + GoQuote.of(text));
-        }
+    private static Version parse(String given, boolean tolerant) throws EvaluationException {
         try {
-            return GoStrconv.parseUint(text, 10);
-        } catch (NumberFormatException e) {
+            return new Version(Semver.parse(tolerant ? completed(given) : given));
+        } catch (IllegalArgumentException e) {
             throw new EvaluationException(String.valueOf(e.getMessage()));
         }
     }
 
-    private static void checkIdentifier(String text, String what) throws EvaluationException {
-        if (text.isEmpty()) {
-            throw new EvaluationException(what + " is empty");
-        }
-        checkCharacters(text, IDENTIFIER, what);
-    }
-
-    private static void checkCharacters(String text, Pattern allowed, String what)
-            throws EvaluationException {
-        if (!allowed.matcher(text).matches()) {
-            throw new EvaluationException(
-                    "Invalid character(s) found in "
-                            + what.toLowerCase(Locale.ROOT)
-                            + " "
-                            + GoQuote.of(text));
-        }
+    private static Semver value(Object version) {
+        return ((Version) version).value();
     }
 
     /** {@code v1.02} means 1.2.0. */
