@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * all use this class, so the request that is signed is the one that was admitted.
  */
 public final class SigningRequests {
+    private static final String MALFORMED = "x509: malformed certificate request";
     private static final String RSA_MD5 = "1.2.840.113549.1.1.4";
     private static final String RSA_PSS = "1.2.840.113549.1.1.10";
 
@@ -59,14 +60,31 @@ public final class SigningRequests {
             if (blocks.isEmpty() || !blocks.getFirst().label().equals("CERTIFICATE REQUEST")) {
                 throw new IOException("PEM block type must be CERTIFICATE REQUEST");
             }
-            byte[] der = blocks.getFirst().der();
+            return read(blocks.getFirst().der());
+        } catch (IllegalArgumentException e) {
+            throw new IOException(MALFORMED, e);
+        }
+    }
+
+    /** Like {@link #read(String)}, for a request without PEM around it. */
+    public static PKCS10CertificationRequest read(byte[] der) throws IOException {
+        try {
             byte[] signed = new DerReader(der).next(DerReader.SEQUENCE).nextEncoded();
             PKCS10CertificationRequest request = new PKCS10CertificationRequest(der);
             verify(request, signed);
             return request;
         } catch (RuntimeException e) {
             // BouncyCastle reports malformed input with many kinds of unchecked exceptions.
-            throw new IOException("x509: malformed certificate request", e);
+            throw new IOException(MALFORMED, e);
+        }
+    }
+
+    /** The SubjectPublicKeyInfo of a request in DER, whose signature may be wrong. */
+    public static byte[] unverifiedKey(byte[] der) throws IOException {
+        try {
+            return new PKCS10CertificationRequest(der).getSubjectPublicKeyInfo().getEncoded();
+        } catch (RuntimeException e) {
+            throw new IOException(MALFORMED, e);
         }
     }
 

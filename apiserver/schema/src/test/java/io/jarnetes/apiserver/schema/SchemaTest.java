@@ -26,9 +26,9 @@ class SchemaTest {
         assertThat(types.stream().filter(TypeSchema::atomic).count()).isEqualTo(32);
         assertThat(fields.size()).isEqualTo(3331);
         assertThat(fields.stream().filter(FieldSchema::required).count()).isEqualTo(720);
-        assertThat(count(fields, f -> f.listType() == ListType.MAP)).isEqualTo(84);
+        assertThat(count(fields, f -> f.listType() == ListType.MAP)).isEqualTo(86);
         assertThat(count(fields, f -> f.listType() == ListType.ATOMIC)).isEqualTo(309);
-        assertThat(count(fields, f -> f.patchMergeKey() != null)).isEqualTo(65);
+        assertThat(count(fields, f -> f.patchMergeKey() != null)).isEqualTo(67);
         assertThat(count(fields, f -> f.defaultValue() != null)).isEqualTo(35);
     }
 

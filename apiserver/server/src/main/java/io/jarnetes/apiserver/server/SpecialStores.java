@@ -10,6 +10,7 @@ import io.jarnetes.apiserver.server.authorization.ClaimStatusCheck;
 import io.jarnetes.apiserver.server.authorization.EscalationCheck;
 import io.jarnetes.apiserver.server.authorization.ParamsCheck;
 import io.jarnetes.apiserver.server.authorization.ReviewStores;
+import io.jarnetes.apiserver.server.authorization.SignerCheck;
 import io.jarnetes.apiserver.server.health.ComponentStatuses;
 import io.jarnetes.apiserver.server.health.EtcdProbes;
 import io.jarnetes.apiserver.server.options.ApiServerConfig;
@@ -111,6 +112,10 @@ final class SpecialStores {
                 new GroupResource("resource.k8s.io", "resourceclaims"),
                 "status",
                 new ClaimStatusCheck(authorizer));
+        registry.guard(
+                new GroupResource("certificates.k8s.io", "podcertificaterequests"),
+                "status",
+                new SignerCheck(authorizer));
     }
 
     private Store tokenRequests(KeyPair signing) {

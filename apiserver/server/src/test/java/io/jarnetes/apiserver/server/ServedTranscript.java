@@ -52,6 +52,11 @@ final class ServedTranscript implements AutoCloseable {
         kept.put("ns", namespace);
     }
 
+    /** Lets {NAME} in a request stand for this value. */
+    void define(String name, String value) {
+        kept.put(name, value);
+    }
+
     /** Sends all requests, and returns the whole transcript with the current responses. */
     List<String> replay(List<String> lines) throws Exception {
         prepare();

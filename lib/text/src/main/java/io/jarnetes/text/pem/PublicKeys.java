@@ -16,6 +16,7 @@ import java.security.spec.NamedParameterSpec;
 import java.security.spec.RSAPublicKeySpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
+import java.util.List;
 
 /** Public keys: read from DER, or derived from private keys. */
 public final class PublicKeys {
@@ -37,6 +38,27 @@ public final class PublicKeys {
             return generate("RSA", new RSAPublicKeySpec(modulus, exponent));
         }
         return generate(PrivateKeys.algorithm(key), new X509EncodedKeySpec(der));
+    }
+
+    /**
+     * A SubjectPublicKeyInfo and nothing else, of any type that Go's {@code ParsePKIXPublicKey}
+     * knows; throws like {@link #parse}.
+     */
+    public static PublicKey parsePkix(byte[] der) {
+        IllegalArgumentException malformed = new IllegalArgumentException("it isn't a valid key");
+        // The JDK would also take indefinite lengths, and ignore bytes after the key.
+        if (new DerReader(der).nextEncoded().length != der.length) {
+            throw malformed;
+        }
+        for (String algorithm : List.of("Ed25519", "EC", "RSA", "X25519", "DSA")) {
+            try {
+                return generate(algorithm, new X509EncodedKeySpec(der));
+            } catch (RuntimeException e) {
+                // Some of the JDK's parsers also throw unchecked exceptions for short keys.
+                malformed.addSuppressed(e);
+            }
+        }
+        throw malformed;
     }
 
     /** The public half of a private key; throws like {@link #parse}. */

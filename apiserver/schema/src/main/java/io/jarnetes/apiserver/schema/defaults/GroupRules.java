@@ -4,6 +4,7 @@ import io.jarnetes.apiserver.schema.codec.AutoscalerAnnotation;
 import io.jarnetes.apiserver.schema.codec.GoTime;
 import io.jarnetes.kubemodel.Trees;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -34,13 +35,16 @@ final class GroupRules {
         rules.put(API + "rbac.v1.Subject", GroupRules::subject);
         rules.put(API + "resource.v1.ExactDeviceRequest", GroupRules::deviceCount);
         rules.put(API + "resource.v1.DeviceSubRequest", GroupRules::deviceCount);
-        rules.put(
-                API + "resource.v1.DeviceTaint",
-                taint -> {
-                    if (!taint.has("timeAdded")) {
-                        taint.put("timeAdded", GoTime.seconds(clock.instant()));
-                    }
-                });
+        // DeviceTaintRules have no v1.
+        for (String version : List.of("v1", "v1beta2", "v1alpha3")) {
+            rules.put(
+                    API + "resource." + version + ".DeviceTaint",
+                    taint -> {
+                        if (!taint.has("timeAdded")) {
+                            taint.put("timeAdded", GoTime.seconds(clock.instant()));
+                        }
+                    });
+        }
         rules.put(EXTENSIONS + "CustomResourceDefinition", GroupRules::storedVersion);
         rules.put(EXTENSIONS + "CustomResourceDefinitionSpec", GroupRules::customNames);
     }

@@ -4,8 +4,8 @@ import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.AdmissionPlugin;
 import io.jarnetes.apiserver.server.admission.Operation;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
-import io.jarnetes.apiserver.server.authorization.Attributes;
 import io.jarnetes.apiserver.server.authorization.Authorizer;
+import io.jarnetes.apiserver.server.authorization.SignerCheck;
 import io.jarnetes.base.tls.Subjects;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.pki.SigningRequests;
@@ -118,15 +118,8 @@ final class CertificatePlugins {
 
     private static void require(
             Authorizer authorizer, AdmissionAttributes attributes, String verb, String signer) {
-        int slash = signer.indexOf('/');
-        String domain = slash < 0 ? signer : signer.substring(0, slash);
-        for (String name : List.of(signer, domain + "/*")) {
-            Attributes asked =
-                    Attributes.resource(
-                            attributes.user(), verb, GROUP, "*", "signers", "", "", name);
-            if (authorizer.authorize(asked).allowed()) {
-                return;
-            }
+        if (new SignerCheck(authorizer).allows(attributes.user(), verb, signer)) {
+            return;
         }
         throw Refusals.forbidden(
                 attributes,

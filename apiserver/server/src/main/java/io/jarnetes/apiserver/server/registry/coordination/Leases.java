@@ -17,6 +17,8 @@ public final class Leases implements Strategy {
                     .disabled("spec.preferredHolder", "spec.strategy")
                     .strategy(_ -> new Leases());
 
+    static final String OLDEST_EMULATION_VERSION = "OldestEmulationVersion";
+
     private Leases() {}
 
     @Override
@@ -28,22 +30,20 @@ public final class Leases implements Strategy {
         }
         spec.at("leaseTransitions").nonNegative();
         Field strategy = spec.at("strategy");
-        if (strategy.set()) {
-            Field at = strategy.at("strategy");
-            if (strategy.text().contains("/")) {
-                at.errors()
-                        .invalid(
-                                at.path(),
-                                strategy.text(),
-                                NameRules.qualifiedName(strategy.text()));
-            } else if (!strategy.text().equals("OldestEmulationVersion")) {
-                at.errors()
-                        .notSupported(
-                                at.path(), strategy.text(), List.of("OldestEmulationVersion"));
-            }
-        }
+        strategy.whenSet(Leases::strategy);
         if (!spec.at("preferredHolder").empty() && strategy.empty()) {
             spec.at("preferredHolder").forbidden("may only be specified if `strategy` is defined");
+        }
+    }
+
+    /** The strategy of a coordinated election: upstream's own, or one with a domain. */
+    static void strategy(Field strategy) {
+        // Upstream repeats the field's name in the path.
+        Field name = strategy.at("strategy").holding(strategy.value());
+        if (name.text().contains("/")) {
+            name.follows(NameRules::qualifiedName);
+        } else {
+            name.is(List.of(OLDEST_EMULATION_VERSION));
         }
     }
 }

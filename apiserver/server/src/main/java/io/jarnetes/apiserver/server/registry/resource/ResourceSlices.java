@@ -150,7 +150,7 @@ public final class ResourceSlices implements Strategy {
         DeviceParts.bindingConditions(device);
     }
 
-    private static void taint(Field taint) {
+    static void taint(Field taint) {
         taint.at("key").follows(NameRules::qualifiedName);
         taint.at("value").follows(NameRules::labelValue);
         taint.at("effect").oneOf(DeviceParts.EFFECTS);

@@ -217,6 +217,11 @@ public final class Field {
         errors.invalid(path(), shown, detail);
     }
 
+    /** Reports this field without showing any value. */
+    public void invalidWithoutValue(String detail) {
+        errors.add(new FieldError(FieldError.Type.INVALID, path(), null, detail));
+    }
+
     /** Reports one error for each of the details, which may be none. */
     public void invalid(@Nullable Object shown, List<String> details) {
         for (String detail : details) {

@@ -35,7 +35,7 @@ public final class MetaValidation {
         if (metadata.at("name").empty()) {
             metadata.at("name").required("name or generateName is required");
         } else {
-            metadata.at("name").follows(name -> rule.validate(name, false));
+            metadata.at("name").follows(name -> rule.validate(object, name, false));
         }
         if (namespaced) {
             metadata.at("namespace").needed(NameRules::dns1123Label);
@@ -49,7 +49,9 @@ public final class MetaValidation {
 
     /** Checks an object's {@code generateName}. */
     public static void prefix(Field object, NameRule rule) {
-        object.at("metadata").at("generateName").unlessEmpty(name -> rule.validate(name, true));
+        object.at("metadata")
+                .at("generateName")
+                .unlessEmpty(name -> rule.validate(object, name, true));
     }
 
     /**
@@ -128,9 +130,15 @@ public final class MetaValidation {
     }
 
     public static void annotations(Field annotations) {
-        long bytes = 0;
         for (String key : new TreeSet<>(Trees.map(annotations.value()).keySet())) {
             annotations.invalid(key, NameRules.annotationKey(key));
+        }
+        annotationsSize(annotations);
+    }
+
+    public static void annotationsSize(Field annotations) {
+        long bytes = 0;
+        for (String key : annotations.value().propertyNames()) {
             bytes += key.getBytes(StandardCharsets.UTF_8).length + annotations.key(key).bytes();
         }
         if (bytes > TOTAL_ANNOTATION_BYTES) {

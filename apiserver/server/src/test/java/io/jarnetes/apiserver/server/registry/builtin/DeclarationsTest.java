@@ -49,6 +49,12 @@ class DeclarationsTest {
     }
 
     @Test
+    void onlyAlphaKindsAreNotValidated() {
+        assertThat(STORED.stream().filter(each -> !Declarations.of(each).validated()))
+                .allMatch(each -> each.version().contains("alpha"));
+    }
+
+    @Test
     void theDeclaredSubresourcesAreThoseThatAreServed() {
         for (ResourceDefinition each : STORED) {
             Declaration kind = Declarations.of(each);
