@@ -55,6 +55,14 @@ class DeclarationsTest {
     }
 
     @Test
+    void onlyEventsExpire() {
+        assertThat(Declarations.ALL)
+                .filteredOn(Declaration::expires)
+                .extracting(each -> each.resource().toString())
+                .containsExactlyInAnyOrder("events", "events.events.k8s.io");
+    }
+
+    @Test
     void theDeclaredSubresourcesAreThoseThatAreServed() {
         for (ResourceDefinition each : STORED) {
             Declaration kind = Declarations.of(each);
