@@ -19,6 +19,7 @@ import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.workloads.CronJob;
 import io.jarnetes.kubemodel.objects.workloads.Job;
 import io.jarnetes.kubemodel.parts.ObjectReference;
+import io.jarnetes.text.GoZones;
 import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -219,7 +220,7 @@ public final class CronJobController {
         String zone = cronJob.timeZone();
         ZoneId where;
         try {
-            where = zone.isEmpty() ? ZoneOffset.UTC : ZoneId.of(zone);
+            where = zone.isEmpty() ? ZoneOffset.UTC : GoZones.of(zone);
         } catch (DateTimeException e) {
             events.warning(
                     cronJob,
@@ -324,7 +325,7 @@ public final class CronJobController {
         return zone.isEmpty()
                 ? KubeObject.time(due)
                 : java.time.format.DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(
-                        due.atZone(ZoneId.of(zone)).toOffsetDateTime());
+                        due.atZone(GoZones.of(zone)).toOffsetDateTime());
     }
 
     private void create(CronJob cronJob, Instant due, ObjectNode status) {

@@ -1,6 +1,7 @@
 package io.jarnetes.kubemodel;
 
 import io.jarnetes.text.GoDuration;
+import io.jarnetes.text.GoZones;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -84,7 +85,7 @@ public final class CronSchedule {
 
     private static ZoneId zone(String name) {
         try {
-            return ZoneId.of(name);
+            return GoZones.of(name);
         } catch (DateTimeException e) {
             throw new IllegalArgumentException(
                     "provided bad location %s: unknown time zone %s".formatted(name, name), e);

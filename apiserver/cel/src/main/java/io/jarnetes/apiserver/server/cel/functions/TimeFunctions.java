@@ -8,12 +8,12 @@ import io.jarnetes.apiserver.server.cel.values.EvaluationException;
 import io.jarnetes.text.GoDuration;
 import io.jarnetes.text.GoStrconv;
 import io.jarnetes.text.GoTimestamp;
+import io.jarnetes.text.GoZones;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.time.zone.ZoneRulesProvider;
 import java.util.function.ToIntFunction;
 
 /** Parts of times and durations, and arithmetic with them. */
@@ -87,11 +87,9 @@ final class TimeFunctions {
             throw new EvaluationException("time: invalid location name");
         }
         return switch (name) {
-            case "", "UTC", "GMT+0", "GMT-0" -> ZoneOffset.UTC;
+            case "", "UTC" -> ZoneOffset.UTC;
             case "Local" -> ZoneId.systemDefault();
-            case "EST", "MST", "HST" -> ZoneId.of(name, ZoneId.SHORT_IDS);
-            case String known when ZoneRulesProvider.getAvailableZoneIds().contains(known) ->
-                    ZoneId.of(known);
+            case String known when GoZones.isName(known) -> GoZones.of(known);
             default -> throw new EvaluationException("unknown time zone " + name);
         };
     }

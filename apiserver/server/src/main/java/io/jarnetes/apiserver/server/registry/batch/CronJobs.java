@@ -8,7 +8,7 @@ import io.jarnetes.apiserver.server.registry.generic.KindTraits.Generation;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
 import io.jarnetes.kubemodel.CronSchedule;
-import java.time.ZoneId;
+import io.jarnetes.text.GoZones;
 import java.time.ZoneOffset;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +78,7 @@ public final class CronJobs implements Strategy {
                             + " https://www.iana.org/time-zones");
         }
         // Go accepts this one spelling for the machine's own time zone.
-        if (!name.equals("Local") && !ZoneId.getAvailableZoneIds().contains(name)) {
+        if (!name.equals("Local") && !GoZones.isName(name)) {
             zone.invalid("unknown time zone " + name);
         }
     }
