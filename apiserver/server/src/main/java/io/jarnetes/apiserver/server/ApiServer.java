@@ -1,6 +1,5 @@
 package io.jarnetes.apiserver.server;
 
-import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.server.aggregation.Aggregation;
 import io.jarnetes.apiserver.server.bootstrap.Hooks;
 import io.jarnetes.apiserver.server.capacity.MemoryGuard;
@@ -9,7 +8,6 @@ import io.jarnetes.apiserver.server.http.Deadlines;
 import io.jarnetes.apiserver.server.http.HttpServer;
 import io.jarnetes.apiserver.server.lab.LabSettings;
 import io.jarnetes.apiserver.server.options.ApiServerConfig;
-import io.jarnetes.apiserver.server.registry.builtin.Declarations;
 import io.jarnetes.apiserver.server.storage.Storage;
 import io.jarnetes.apiserver.server.storage.encryption.Encryption;
 import io.jarnetes.base.ServerTime;
@@ -97,7 +95,6 @@ public final class ApiServer implements AutoCloseable {
 
     private void open(CompletableFuture<Void> stop) throws IOException {
         Watchdog.start();
-        warnOfUnvalidatedKinds();
         Closer closer = parts.closer();
         // Errors in files are reported before the wait for etcd begins.
         parts.certificate();
@@ -132,19 +129,6 @@ public final class ApiServer implements AutoCloseable {
         server.serve(parts.requestFilters());
         parts.bootstrap().start(customs::start);
         log.info("Serving securely on " + NetUtil.toSocketAddressString(server.address()));
-    }
-
-    private void warnOfUnvalidatedKinds() {
-        for (ResourceDefinition each : StorageModule.table(config).all()) {
-            if (each.isStored() && !Declarations.of(each).validated()) {
-                log.warn(
-                        each.kind()
-                                + " of "
-                                + each.groupVersion()
-                                + " isn't validated: objects that upstream's API server refuses"
-                                + " may be stored");
-            }
-        }
     }
 
     /**

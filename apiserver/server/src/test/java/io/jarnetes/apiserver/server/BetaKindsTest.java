@@ -5,16 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.schema.ResourceTable;
-import io.jarnetes.apiserver.server.lab.LabSettings;
 import io.jarnetes.apiserver.server.storage.FakeEtcdKv;
-import io.jarnetes.apiserver.server.storage.etcd.EtcdConnection;
 import io.jarnetes.base.ServerTime;
-import io.jarnetes.base.log.KlogLog;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Transcripts;
 import io.jarnetes.text.pem.Pem;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
 import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Files;
@@ -27,7 +22,6 @@ import java.util.Base64;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.Extension;
@@ -220,23 +214,5 @@ class BetaKindsTest {
                         .formatted(kind.kind(), kind.stored().apiVersion(), namespace);
         String key = "/registry/" + kind.storagePrefix() + "/" + namespace + "/old";
         etcd.put(key.replace("//", "/"), object.getBytes(UTF_8), 0);
-    }
-
-    @Test
-    void theStartWarnsOnlyAboutAlphaKinds() throws Exception {
-        ByteArrayOutputStream log = new ByteArrayOutputStream();
-        ApiServer.start(
-                        ServedApi.config(dir, BETA + ",internal.apiserver.k8s.io/v1alpha1=true"),
-                        (_, _) -> EtcdConnection.to(new FakeEtcdKv()),
-                        new ServerTime(),
-                        new LabSettings(),
-                        new KlogLog(new PrintStream(log, true, UTF_8), false, 0, "a.go:1"),
-                        new CompletableFuture<>())
-                .close();
-        assertThat(log.toString(UTF_8).lines().filter(line -> line.contains("isn't validated")))
-                .singleElement()
-                .asString()
-                .startsWith("W")
-                .contains("StorageVersion of internal.apiserver.k8s.io/v1alpha1");
     }
 }

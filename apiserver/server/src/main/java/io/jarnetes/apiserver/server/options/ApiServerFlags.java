@@ -1,9 +1,11 @@
 package io.jarnetes.apiserver.server.options;
 
+import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.server.admission.plugins.AdmissionPlugins;
 import io.jarnetes.apiserver.server.errors.Aggregate;
 import io.jarnetes.apiserver.server.health.ComponentPorts;
 import io.jarnetes.apiserver.server.http.HttpServer;
+import io.jarnetes.apiserver.server.registry.builtin.Declarations;
 import io.jarnetes.base.ResourceLines;
 import io.jarnetes.base.compatibility.EffectiveVersion;
 import io.jarnetes.base.compatibility.VersionFlags;
@@ -119,6 +121,13 @@ public final class ApiServerFlags {
                             .formatted(given.version().text(), EffectiveVersion.DEFAULT.text()));
         }
         warnings.addAll(runtimeConfig().warnings());
+        for (ResourceDefinition each : runtimeConfig().served().all()) {
+            if (each.isStored() && !Declarations.of(each).validated()) {
+                warnings.add(
+                        "%s of %s isn't validated: objects that upstream refuses may be stored"
+                                .formatted(each.kind(), each.groupVersion()));
+            }
+        }
         warnings.addAll(IgnoredFlags.warnings(flags, idle));
         if (endpointReconciler.get().equals("master-count")) {
             warnings.add(IgnoredFlags.warning(endpointReconciler.name(), endpointReconciler.get()));

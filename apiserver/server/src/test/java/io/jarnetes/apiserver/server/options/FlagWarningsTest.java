@@ -29,10 +29,18 @@ class FlagWarningsTest {
                 "runtime-config=batch/v1/cronjobs=false,/v1/pods=0",
                 "feature-gates=WatchList=false,WatchList=true,AllAlpha=false",
                 "feature-gates=ReloadKubeletClientCAFile=true,SystemdWatchdog=true",
-                "runtime-config=api/all=true,api/v1=true,resource.k8s.io/v1beta1,gone/v1=false"
+                "runtime-config=api/beta=true,api/v1=true,resource.k8s.io/v1beta1,gone/v1=false"
             })
     void defaultsAndEffectiveValuesGetNone(String words) throws FlagException {
         assertThat(warnings(words)).isEmpty();
+    }
+
+    @Test
+    void aKindWithoutValidationIsNamed() throws FlagException {
+        assertThat(warnings("runtime-config=internal.apiserver.k8s.io/v1alpha1=true"))
+                .singleElement()
+                .asString()
+                .startsWith("StorageVersion of internal.apiserver.k8s.io/v1alpha1 isn't validated");
     }
 
     @ParameterizedTest
