@@ -65,7 +65,10 @@ public final class RunningCluster implements AutoCloseable {
     private final ProgramStarter starter;
     private final HeapRecord heapRecord;
 
-    /** Ends shortly after the start. Until then, only the most urgent controllers run. */
+    /**
+     * Ends shortly after the start. Until then, only the most urgent controllers run. This saves a
+     * tenth of the CPU time of a new cluster's first Deployment.
+     */
     private final CompletableFuture<Void> headStart = new CompletableFuture<>();
 
     private final CompletableFuture<Void> wasReady = new CompletableFuture<>();

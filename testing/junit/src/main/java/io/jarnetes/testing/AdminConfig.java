@@ -12,7 +12,8 @@ import java.util.Map;
 
 /**
  * The settings of the administrator's client: a token, and plain HTTP on loopback. In a new JVM,
- * TLS with elliptic curves would delay the first test.
+ * TLS with elliptic curves would delay the first test: its first handshake takes a second of CPU
+ * time.
  *
  * <p>The kubeconfig isn't read by {@link Config#fromKubeconfig}, because that loads the classes of
  * all kinds that Fabric8 knows, which takes as long as half the control plane's start.

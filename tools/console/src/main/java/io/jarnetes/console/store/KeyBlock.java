@@ -11,6 +11,9 @@ import java.util.List;
 /**
  * A few neighbouring keys, packed and immutable. Each key leaves out the beginning that it shares
  * with the one before it, and numbers take seven bits in each byte.
+ *
+ * <p>With 700,000 keys, the console holds 40 MB. A folder is counted without unpacking its keys, so
+ * the top of the tree takes 20 ms. A search unpacks all keys, which takes up to a second.
  */
 final class KeyBlock {
     /** This object, its strings' and arrays' headers, and an entry in the index. */

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 /** A trace that also adds to the {@link RequestNotes}, which a Java test shows. */
 final class RequestRecorder extends RequestTrace {
 
-    /** The beginnings of messages that can't quote an object's content. */
+    /** Matches message prefixes that are safe to show, because they never quote an object. */
     private static final Pattern WITHOUT_CONTENT =
             Pattern.compile(
                     "(admission|failed calling|Internal error occurred: failed calling) webhook \"[^\"]*\""

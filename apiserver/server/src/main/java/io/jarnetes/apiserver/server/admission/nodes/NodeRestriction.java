@@ -147,7 +147,10 @@ public record NodeRestriction(Listers listers, Authorizer authorizer) implements
         }
     }
 
-    /** Requests for a kubelet's certificate are often approved without anybody looking. */
+    /**
+     * A node may request only its own certificate, because such CSRs are often approved
+     * automatically.
+     */
     private static void signingRequest(NodeRequest request) {
         JsonNode spec = request.object().path("spec");
         if (!request.is(Operation.CREATE)
