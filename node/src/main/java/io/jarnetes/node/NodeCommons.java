@@ -24,7 +24,7 @@ record NodeCommons(
 
     /**
      * A thousand nodes could have five thousand requests in the server at once, and every Lease
-     * would wait behind them. Heartbeats and the status of Nodes need no turn.
+     * would wait behind them. Lease renewals and the status of Nodes are exempt from the limits.
      */
     static final int POD_TURNS = 32;
 

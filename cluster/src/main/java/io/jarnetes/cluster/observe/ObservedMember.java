@@ -27,6 +27,9 @@ import java.util.function.Supplier;
 /**
  * The questions of an {@link Observer} to one member of etcd. They go over gRPC, because the JSON
  * gateway refuses certificates once etcd's authentication is on.
+ *
+ * <p>With authentication but no client certificates, etcd refuses every call. The pages {@code
+ * /health} and {@code /version} then stand in, and the leader is unknown.
  */
 public record ObservedMember(Observer observer, CommandLines.Member member) {
     /**

@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
  *
  * <p>Work that wakes an idle processor runs with cold caches, and costs several times as much as
  * work that directly follows other work. Writes that arrive together also share Raft's messages and
- * the syncs of the disk. In rhythm, 100 idle simulated nodes cost half the CPU time.
+ * the syncs of the disk. This halves the CPU time of 100 idle simulated nodes.
  */
 public final class Rhythm {
 

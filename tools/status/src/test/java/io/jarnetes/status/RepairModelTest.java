@@ -20,7 +20,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** Following the advice never loses data: the pure diagnosis repairs a {@link ModelCluster}. */
+/**
+ * Following the advice never loses data: the pure diagnosis repairs a {@link ModelCluster}. {@code
+ * RepairPropertyTest} has the exact property.
+ *
+ * <p>Each copy is a list of writes, so the test doesn't ask {@code DataChoice} what to expect. The
+ * model supplies each copy's origin and state as facts, so only real clusters test the code that
+ * reads them from files.
+ */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the model has Unix paths")
 class RepairModelTest {
 

@@ -22,6 +22,9 @@ import java.util.stream.IntStream;
  *
  * <p>Each key that a request names gets a row. The rows of a step follow the request's order:
  * compares, success, failure.
+ *
+ * <p>An entry counts as committed if a commit index or a database covers it, and no lost record can
+ * have replaced it.
  */
 final class ClusterLog {
     static final long UNGUARDED = -1;

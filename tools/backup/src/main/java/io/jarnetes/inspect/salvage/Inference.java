@@ -8,6 +8,14 @@ import org.jspecify.annotations.Nullable;
  * Works out which requests in the log succeeded, and at which revisions. Replays and anchors take
  * turns, since each gives the other more to go on. Premises that lead to a contradiction are
  * dropped with all their results.
+ *
+ * <p>{@link Replay} evaluates each request as yes, no or maybe, and {@link Knowledge} keeps bounds
+ * for the revision after each entry. The bounds start from the empty store of a new cluster, from
+ * the database's applied index, and from {@link Anchors}. Where they meet, they decide the entries
+ * in between. {@link ApiServerWrites} is used only if questions stay open.
+ *
+ * <p>Puts before the first anchor can stay uncertain, because all of them may have lost conflicts
+ * with writes from before the WAL's start.
  */
 final class Inference {
     /** Enough for a whole log, and to see whether the files fit together. */

@@ -5,7 +5,23 @@ import io.jarnetes.inspect.salvage.Provenance.Origin;
 import io.jarnetes.inspect.salvage.Rows.Mark;
 import java.util.function.IntConsumer;
 
-/** Makes one history of all that was found for a key, and marks what may be missing from it. */
+/**
+ * Makes one history of all that was found for a key, and marks what may be missing from it.
+ *
+ * <ul>
+ *   <li>A value may be damaged if it has a sector of zeros or a page header inside, if whole blocks
+ *       that aren't UTF-8 interrupt its text, if what follows it is broken, or if another copy
+ *       differs. It is then uncertain, unless the WAL or a snapshot's checksum confirms it. Other
+ *       changes inside a value go unnoticed, because pages have no checksums.
+ *   <li>A key was deleted, though its tombstone is compacted, if the tree is whole from the value's
+ *       revision to the compaction and has no write of the key there. It was also deleted if the
+ *       next value has a later create revision.
+ *   <li>A value may be outdated if revisions before the key's next write are missing from both the
+ *       tree and the WAL, unless that write has the next version.
+ *   <li>A page may be from another history, as after a restore, if the intact tree should have its
+ *       write and doesn't. Such a value appears only in its key's history.
+ * </ul>
+ */
 final class Reconciler {
     private final Rows rows;
     private final Database db;

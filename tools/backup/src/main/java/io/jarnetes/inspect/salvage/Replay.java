@@ -23,6 +23,9 @@ import java.util.Set;
 /**
  * One pass over the log, which applies each request as etcd did. Unlike etcd's applier, it can
  * start from an unknown state: what depends on that stays {@link Truth#MAYBE}.
+ *
+ * <p>Requests for ranges have a budget of visited keys. If a deletion exceeds it, every key is
+ * marked "may have been deleted".
  */
 final class Replay {
     private static final long FREE_VISITS = 100_000;

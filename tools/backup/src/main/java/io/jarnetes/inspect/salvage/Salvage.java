@@ -20,7 +20,14 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The stages of a salvage: read the files, replay the WALs, merge, and report. */
+/**
+ * The stages of a salvage: read the files, replay the WALs, merge, and report.
+ *
+ * <p>Of several members, a whole database comes before a damaged one, and then the one that has
+ * applied most. The others add values, and all WALs are merged. A member is left out if its WAL has
+ * another cluster ID or other committed entries than most, or begins with a restore and shares no
+ * entry with theirs.
+ */
 final class Salvage {
     /**
      * @param leases the TTL of each lease, by lease ID

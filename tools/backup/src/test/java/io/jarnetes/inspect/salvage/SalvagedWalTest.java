@@ -110,7 +110,33 @@ class SalvagedWalTest {
                 .startsWith("~ replaced WAL UNCOMMITTED");
     }
 
-    /** The worked example of docs/dev/internals.md. */
+    /**
+     * The key {@code a} was deleted by mistake. The database is compacted and defragmented: it has
+     * only {@code b=won} at revision 4, and the tombstone of {@code a} at 5. The WAL's first entry
+     * is purged. The WAL has no revisions, so salvage has to work out the last column.
+     *
+     * <pre>
+     * entry       request                                 revision afterwards
+     * 1 (purged)  put b=old                               2
+     * 2           put a=lost                              3
+     * 3           if b's mod revision is 2, put b=won     4
+     * 4           if b's mod revision is 2, put b=late    4
+     * 5           delete a                                5
+     * </pre>
+     *
+     * <ol>
+     *   <li>{@link DatabaseScan} makes rows for {@code b=won} and the tombstone. {@link ClusterLog}
+     *       makes a gap and four more steps.
+     *   <li>The WAL alone can't decide entries 3 and 4, because the state after the gap is unknown.
+     *   <li>The page with {@code won} anchors entry 3 at revision 4, so entry 4's guard failed. A
+     *       write adds 1 to the revision, so entry 2 wrote at 3, and entry 5 at 5.
+     *   <li>{@link Placement} gives the rows these revisions, and {@link Reconciler} merges the two
+     *       copies of {@code won}, and those of the deletion.
+     * </ol>
+     *
+     * <p>So {@code a=lost} is recovered as certain, and {@code late} never appears. Without the
+     * database, both {@code won} and {@code late} are uncertain, and their revisions are estimates.
+     */
     @Test
     void theManualsExample() throws IOException {
         member.apply(put("b", "old"), put("a", "lost"));

@@ -30,7 +30,13 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Restores a member from its log, its snapshots and its database. */
+/**
+ * Restores a member from its log, its snapshots and its database.
+ *
+ * <p>The WAL is read only from the segment of the newest snapshot, if that snapshot has a valid
+ * record. Upstream reads the older segments too, and refuses to start if one is damaged, although
+ * it needs none of their entries. {@code etcdutl check} reads all segments.
+ */
 final class Restart {
     private final EtcdConfig config;
     private final Disk disk;

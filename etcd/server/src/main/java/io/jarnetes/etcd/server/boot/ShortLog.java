@@ -23,6 +23,7 @@ import java.util.List;
  *
  * <p>Upstream starts anyway, and skips new entries until their index passes the database's. Here
  * the database becomes a snapshot, like one from a leader, because it holds only committed entries.
+ * That isn't possible for a member with v2 keys.
  */
 record ShortLog(Stores stores, MemoryStorage storage, Log log) {
 

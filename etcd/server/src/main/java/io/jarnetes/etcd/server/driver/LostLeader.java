@@ -15,6 +15,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * Each broken connection allows one early campaign; after that the followers wait for the election
  * time-out again. Don't use this without pre-vote: a campaign would depose a leader that is still
  * alive. For the driver's thread.
+ *
+ * <p>The new leader is elected within about three heartbeats. In a partition no connection closes,
+ * so the followers wait for the election time-out.
  */
 public final class LostLeader {
     /**

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * didn't. It takes the place of its first part; messages of one type to one member keep their
  * order.
  *
- * <p>With 100 clients and three members, puts cost a quarter less CPU time in the first seven
- * seconds. Later the gain is smaller.
+ * <p>With 100 clients and three members, merging saves a quarter of the CPU time of puts in the
+ * first seven seconds. Later the gain is smaller.
  */
 final class MessageMerger {
     private MessageMerger() {}

@@ -37,6 +37,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Renews leases and reports their remaining time. Only the leader knows that time, so other members
  * ask it over the peer port ({@code /leases}, {@code /leases/internal} and {@link RenewalBatches}).
+ *
+ * <p>A leader may renew only if no other leader can have been elected before the renewal began. A
+ * follower's batch proves that if it has the leader's term, and the two members are a quorum. All
+ * other renewals share a round of heartbeats with the linearizable reads. Neither way depends on a
+ * clock.
  */
 public final class Leases {
     private static final String RENEW_PATH = "/leases";

@@ -54,7 +54,10 @@ public final class PageSalvage {
         metas.sort(Comparator.comparingLong(Meta::txid));
     }
 
-    /** A page begins with its own number, which fits its offset only with the right size. */
+    /**
+     * A page begins with its own number, which fits its offset only with the right size. Without
+     * meta pages, this chooses the size at which most pages fit.
+     */
     private int findPageSize() {
         int stated = Meta.read(file) instanceof Meta.Good(Meta meta) ? meta.pageSize() : 0;
         if (stated >= SECTOR_BYTES && stated <= LARGEST_PAGE_BYTES) {
@@ -164,7 +167,8 @@ public final class PageSalvage {
 
     /**
      * The bytes of a page before its first reused overflow page. Every write begins with a header,
-     * so the first reused page has one, however often the pages were reused.
+     * so the first reused page has one, however often the pages were reused. Values that reach it
+     * are left out.
      */
     private long ownBytes(Page page) {
         long pages = 1;

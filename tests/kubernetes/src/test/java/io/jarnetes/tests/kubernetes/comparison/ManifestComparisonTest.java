@@ -27,6 +27,10 @@ import org.junit.jupiter.api.Timeout;
  * over 500 cases, and each is one judged write.
  *
  * <p>With {@code -Dkinds=Pod,Job}, all cases are of these built-in kinds.
+ *
+ * <p>The test fails for an opposite verdict, another object, or a 5xx that only our server gives,
+ * and prints the smallest requests that still differ. It also fails if fewer than 98 % of the cases
+ * are equal to the letter.
  */
 @Tag("kubernetes")
 @Timeout(3600)

@@ -30,6 +30,8 @@ import tools.jackson.databind.JsonNode;
  *
  * <p>Each is tried with and without a restart. Afterwards, a new Deployment must become ready, and
  * the old objects must be there.
+ *
+ * <p>A recording replaces paths, ports, members' IDs and dates, and leaves out small keys.
  */
 @Tag("kubernetes")
 class DamageTest {

@@ -22,6 +22,31 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Following the advice never loses data: plays a {@link History} and an {@link Accident} on a real
  * cluster, and types the printed commands until there are none.
+ *
+ * <p>Half of the seeds paste all findings at once, and the others ask again after the first. Then:
+ *
+ * <ul>
+ *   <li>The cluster has the writes of the best intact copy, and none that is foreign or that the
+ *       user's own restore undid.
+ *   <li>Every other write that could still be read is in a place that {@code status} has named.
+ *   <li>Older backups are kept, and the cluster's own namespaces, Services, ServiceAccounts,
+ *       ConfigMaps and cluster-wide RBAC objects have their old UIDs. {@code RepairModelTest}
+ *       doesn't check this.
+ *   <li>No command has failed, and no advice has repeated. The exception is a restore that has
+ *       worked, but exits with an error because a second kind of damage keeps the cluster from
+ *       becoming ready.
+ * </ul>
+ *
+ * <p>Each write has a mark, which {@link Marks} finds in the bytes of the files. So the test
+ * doesn't ask {@code DataChoice} what to expect.
+ *
+ * <p>In the cases {@code by hand N}, the accident is a {@link Replacement}: the user puts restored
+ * or old folders, databases or WALs in place of those of one, two or all members. If {@code status}
+ * leaves the choice of a copy to the user, the test takes the first. The usual cases have each
+ * kind, and {@code -Dreplacements=72} has every combination.
+ *
+ * <p>The histories have no changes of membership, crashes, folders of another cluster's members, or
+ * second accidents. The commands that salvage a named place aren't run.
  */
 @Tag("kubernetes")
 class RepairPropertyTest {

@@ -5,6 +5,9 @@
  * io.jarnetes.tests.simulation.cluster.checks.Invariants} watches every step, and the whole history
  * is checked at the end. {@code hack/simulate} runs many.
  *
+ * <p>Requests also change the membership, users, roles, leases and alarms. A refused request must
+ * change none of them, also across restarts and snapshots.
+ *
  * <p>Deterministic: one thread, one queue of events, one generator; the same seed gives exactly the
  * same run, which {@link io.jarnetes.tests.simulation.cluster.checks.Trace} proves. Runs share
  * nothing, so that several can run at the same time.

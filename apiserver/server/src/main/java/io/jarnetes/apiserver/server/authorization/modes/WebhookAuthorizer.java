@@ -21,7 +21,10 @@ import java.util.Objects;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Asks another server by a SubjectAccessReview, and remembers the answer. */
+/**
+ * Asks another server by a SubjectAccessReview, and remembers the answer. It has no thread of its
+ * own: the first request asks, and others with the same question wait for that answer.
+ */
 final class WebhookAuthorizer implements Authorizer, AutoCloseable {
 
     private static final Duration BACKOFF = Duration.ofMillis(500);

@@ -12,7 +12,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Translates between the managedFields of a workload and those of its Scale, which isn't stored and
- * so has none itself.
+ * so has none itself. A forced apply to a custom resource's {@code /scale} works too, where
+ * upstream answers 500.
  */
 final class ScaleOwners {
 

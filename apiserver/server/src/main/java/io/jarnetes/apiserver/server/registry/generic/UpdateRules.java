@@ -15,7 +15,8 @@ public interface UpdateRules {
     /**
      * These rules without the errors that the stored object has, too. Rules get stricter over time,
      * and an object from before must still be able to lose its finalizers, or to be repaired.
-     * Errors that come from the server's flags always count.
+     * Upstream tolerates old errors only for some rules. Errors that come from the server's flags,
+     * such as {@code --allow-privileged=false}, always count.
      */
     default UpdateRules onlyNewErrors() {
         return (object, old) -> {
