@@ -16,6 +16,7 @@ import io.jarnetes.bench.controlplane.PodsBench;
 import io.jarnetes.bench.controlplane.SchedulerBench;
 import io.jarnetes.bench.controlplane.StartupBench;
 import io.jarnetes.bench.controlplane.StreamsBench;
+import io.jarnetes.bench.measure.Checkout;
 import io.jarnetes.bench.measure.Folders;
 import io.jarnetes.bench.measure.Options;
 import io.jarnetes.bench.measure.Proc;
@@ -24,6 +25,7 @@ import io.jarnetes.bench.measure.Programs;
 import io.jarnetes.bench.measure.Progress;
 import io.jarnetes.bench.measure.Run;
 import io.jarnetes.bench.report.Figures;
+import io.jarnetes.bench.report.Origin;
 import io.jarnetes.bench.report.Report;
 import io.jarnetes.bench.report.Section;
 import io.jarnetes.bench.report.Target;
@@ -34,7 +36,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.LocalDateTime;
+import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
@@ -72,7 +74,7 @@ final class Main {
 
     private static int run(Options options) throws IOException, InterruptedException {
         Programs programs = Programs.of(options);
-        Report report = report(options, programs.top().resolve("hack/benchmarks"));
+        Report report = report(options, programs);
         Path work = Files.createTempDirectory("jarnetes-bench");
         // This also runs after Ctrl-C, so that no server and no db is left behind.
         Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(work)));
@@ -96,6 +98,9 @@ final class Main {
             } else if (area.equals("storage")) {
                 new LargeDb(run).prepare();
             }
+        }
+        if (options.headline() && !options.has("--prepare")) {
+            report.recordHeadline();
         }
         Progress.say("done");
         return report.finish(options.has("--check"));
@@ -173,12 +178,23 @@ final class Main {
         Folders.delete(work);
     }
 
-    private static Report report(Options options, Path module) throws IOException {
+    private static Report report(Options options, Programs programs)
+            throws IOException, InterruptedException {
+        Path module = programs.top().resolve("hack/benchmarks");
         String named = System.getenv().getOrDefault("RESULTS", "");
         boolean trial =
                 options.has("--smoke") || options.has("--objects") || options.has("--against");
         String limits = options.has("--against") ? "against.tsv" : "targets.tsv";
         Path file = !named.isEmpty() ? Path.of(named) : trial ? null : module.resolve("RESULTS.md");
+        return new Report(
+                Target.parse(Files.readString(module.resolve(limits))),
+                file,
+                origin(options, programs),
+                System.out);
+    }
+
+    private static Origin origin(Options options, Programs programs)
+            throws IOException, InterruptedException {
         String size =
                 options.size(
                         "",
@@ -186,13 +202,9 @@ final class Main {
                                 + " than a full one, and some smaller loads, so its figures"
                                 + " vary more.",
                         " This was a run with `--smoke`, whose figures mean nothing.");
-        // The time tells two runs of one day apart.
-        String began = "%tF, %<tR UTC".formatted(LocalDateTime.now(ZoneOffset.UTC));
-        String conditions = Proc.machine() + "; " + began + "." + size;
-        return new Report(
-                Target.parse(Files.readString(module.resolve(limits))),
-                file,
-                conditions,
-                System.out);
+        String commit = Checkout.describe(programs.top(), programs.jar());
+        return new Origin(
+                Proc.machine(),
+                "on %s, at %s.%s".formatted(LocalDate.now(ZoneOffset.UTC), commit, size));
     }
 }

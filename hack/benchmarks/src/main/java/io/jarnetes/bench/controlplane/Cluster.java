@@ -30,7 +30,7 @@ abstract sealed class Cluster implements AutoCloseable
     private final List<Child> children = new ArrayList<>();
 
     private List<String> moreFlags = List.of();
-    private String maxHeap = "";
+    private String javaOptions = "";
 
     private record Child(String program, Process process, Path log) {}
 
@@ -72,11 +72,11 @@ abstract sealed class Cluster implements AutoCloseable
     /**
      * Applies to all later starts.
      *
-     * @param heap as for {@code -Xmx}; empty for the default
+     * @param options added to the JAVA_TOOL_OPTIONS of the processes; may be empty
      * @param flags for {@code up}, which passes them on to upstream's programs too
      */
-    final void configure(String heap, List<String> flags) {
-        maxHeap = heap;
+    final void configure(String options, List<String> flags) {
+        javaOptions = options;
         moreFlags = List.copyOf(flags);
     }
 
@@ -97,8 +97,8 @@ abstract sealed class Cluster implements AutoCloseable
     final Path spawn(String program, List<String> command) throws IOException {
         Path log = folder.resolve(program + "-" + children.size() + ".log");
         ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
-        if (!maxHeap.isEmpty()) {
-            builder.environment().merge("JAVA_TOOL_OPTIONS", " -Xmx" + maxHeap, String::concat);
+        if (!javaOptions.isEmpty()) {
+            builder.environment().merge("JAVA_TOOL_OPTIONS", " " + javaOptions, String::concat);
         }
         children.add(
                 new Child(

@@ -2,6 +2,7 @@ package io.jarnetes.bench.controlplane;
 
 import io.jarnetes.bench.measure.Folders;
 import io.jarnetes.bench.measure.Proc;
+import io.jarnetes.bench.measure.Progress;
 import io.jarnetes.bench.measure.Run;
 import io.jarnetes.bench.measure.Sample;
 import io.jarnetes.bench.report.Section;
@@ -29,11 +30,17 @@ public final class LargeBench {
                     "--kube-controller-manager-arg=leader-elect=false",
                     "--kube-scheduler-arg=leader-elect=false");
 
+    private static final String MAXIMUM_HEAP = "-Xmx8g";
+
+    /** The start with these few nodes is taken as the cost of everything else. */
+    private static final int USUAL_NODES = 2;
+
     private static final double HEAP_BOUND_KB = 25;
     private static final double WRITE_BOUND_MILLIS = 1000;
 
     private final Run run;
     private final int nodes;
+    private final int mostNodes;
     private final int podsPerNamespace;
 
     // These two count namespaces.
@@ -47,6 +54,7 @@ public final class LargeBench {
     public LargeBench(Run run) {
         this.run = run;
         nodes = run.size(1000, 100, 3);
+        mostNodes = run.size(5000, 500, 50);
         podsPerNamespace = LargeLoad.DEPLOYMENTS * LargeLoad.replicas(run);
         warmUp = run.size(2, 1, 1);
         step = run.size(10, 2, 2);
@@ -56,6 +64,8 @@ public final class LargeBench {
         besideUpstream(run.size(20, 2, 3));
         oneMember(run.size(100, 4, 4));
         threeMembers(run.size(30, 2, 2));
+        manyNodes();
+        maximum(run.size(150, 4, 4));
     }
 
     private void measure(Section section, String method, Part part)
@@ -71,15 +81,16 @@ public final class LargeBench {
                 });
     }
 
-    private Cluster cluster(String name, boolean our, int members, String heap) throws IOException {
+    private Cluster cluster(String name, boolean our, int members, int size, String javaOptions)
+            throws IOException {
         Path folder =
                 run.programs()
                         .cache()
                         .resolve(run.options().size("large", "large/short", "large/smoke"))
                         .resolve(name);
         Folders.delete(folder);
-        Cluster cluster = Cluster.in(folder, run, our, members, nodes);
-        cluster.configure(heap, our ? List.of(QUOTA, EVENT_TTL) : UPSTREAM_FLAGS);
+        Cluster cluster = Cluster.in(folder, run, our, members, size);
+        cluster.configure(javaOptions, our ? List.of(QUOTA, EVENT_TTL) : UPSTREAM_FLAGS);
         return cluster;
     }
 
@@ -109,7 +120,7 @@ public final class LargeBench {
 
     private void side(LargeFigures figures, boolean our, int namespaces)
             throws IOException, InterruptedException {
-        try (Cluster cluster = cluster(our ? "ours" : "upstream", our, 1, "");
+        try (Cluster cluster = cluster(our ? "ours" : "upstream", our, 1, nodes, "");
                 PatientClient api = new PatientClient(cluster)) {
             LargeLoad load = new LargeLoad(cluster, api);
             load.growTo(warmUp);
@@ -152,11 +163,12 @@ public final class LargeBench {
                 Section.LARGEST,
                 method,
                 figures -> {
-                    try (Cluster cluster = cluster("one", true, 1, "4g");
+                    try (Cluster cluster = cluster("one", true, 1, nodes, "-Xmx4g");
                             PatientClient api = new PatientClient(cluster)) {
                         LargeLoad load = new LargeLoad(cluster, api);
                         Faults faults = new Faults(api, nodes);
                         fill(figures, load, faults, namespaces);
+                        figures.attempt("heap", () -> addHeap(figures, load));
                         new FollowUps(load, faults, figures).run();
                     }
                 });
@@ -170,12 +182,87 @@ public final class LargeBench {
                 Section.LARGE_WITH_THREE,
                 method,
                 figures -> {
-                    try (Cluster cluster = cluster("three", true, 3, "");
+                    try (Cluster cluster = cluster("three", true, 3, nodes, "");
                             PatientClient api = new PatientClient(cluster)) {
                         LargeLoad load = new LargeLoad(cluster, api);
                         Faults faults = new Faults(api, nodes);
                         fill(figures, load, faults, namespaces);
+                        figures.attempt("heap", () -> addHeap(figures, load));
                         new FollowUps(load, faults, figures).status();
+                    }
+                });
+    }
+
+    private void manyNodes() throws IOException, InterruptedException {
+        int rounds = run.rounds(3, 1);
+        int few = mostNodes / 10;
+        String method =
+                """
+                A new `up` with one member and `%s`, until it is ready. `cpu.growth` is the CPU time of
+                that start, less that of a start with %d nodes, divided by the additional nodes. It
+                includes their certificates, and the heartbeats of those that are ready first.
+                Rounds: %d, in turn.
+                """
+                        .formatted(MAXIMUM_HEAP, USUAL_NODES, rounds);
+        measure(
+                Section.MANY_NODES,
+                method,
+                figures -> {
+                    String baseline = "ours with %,d nodes".formatted(few);
+                    for (int round = 0; round < rounds; round++) {
+                        Start usual = start(USUAL_NODES);
+                        Start small = start(few);
+                        Start large = start(mostNodes);
+                        figures.beside(
+                                "cpu.growth",
+                                "ms per node",
+                                large.cpuPerNodeOver(usual),
+                                baseline,
+                                small.cpuPerNodeOver(usual));
+                        figures.beside("ready", "s", large.seconds, baseline, small.seconds);
+                        figures.beside("rss", "MiB", large.rssMib, baseline, small.rssMib);
+                    }
+                });
+    }
+
+    private record Start(int nodes, double seconds, double cpuMillis, double rssMib) {
+        double cpuPerNodeOver(Start smaller) {
+            return (cpuMillis - smaller.cpuMillis) / (nodes - smaller.nodes);
+        }
+    }
+
+    private Start start(int size) throws IOException, InterruptedException {
+        Progress.say("starting %,d nodes".formatted(size));
+        try (Cluster cluster = cluster("nodes-" + size, true, 1, size, MAXIMUM_HEAP)) {
+            double millis = cluster.start();
+            return new Start(size, millis / 1e3, cluster.cpuMillis(), cluster.rssMib());
+        }
+    }
+
+    private void maximum(int namespaces) throws IOException, InterruptedException {
+        String javaOptions = (MAXIMUM_HEAP + " " + run.options().javaOptions()).strip();
+        String method =
+                """
+                One member and %,d nodes get %,d Pods, with `%s`. The load, the steps and the figures
+                are those of `%s`, and only `status` follows.
+                """
+                        .formatted(
+                                mostNodes,
+                                namespaces * podsPerNamespace,
+                                javaOptions,
+                                Section.LARGEST.command());
+        measure(
+                Section.MAXIMUM,
+                method,
+                figures -> {
+                    try (Cluster cluster = cluster("max", true, 1, mostNodes, javaOptions);
+                            PatientClient api = new PatientClient(cluster)) {
+                        LargeLoad load = new LargeLoad(cluster, api);
+                        Faults faults = new Faults(api, mostNodes);
+                        fill(figures, load, faults, namespaces);
+                        new FollowUps(load, faults, figures).status();
+                        // This comes last, because its pause may be long enough to cost a Lease.
+                        figures.attempt("heap", () -> addHeap(figures, load));
                     }
                 });
     }
@@ -205,7 +292,6 @@ public final class LargeBench {
                                 "the Pods",
                                 load.readyPods()));
         figures.attempt("faults", () -> faults.addTo(figures, ""));
-        figures.attempt("heap", () -> addHeap(figures, load));
     }
 
     private void grow(LargeFigures figures, LargeLoad load, int namespaces)

@@ -1,5 +1,6 @@
 package io.jarnetes.bench.measure;
 
+import io.jarnetes.bench.report.Headline;
 import io.jarnetes.bench.report.Section;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ public final class Options {
 
     private static final String USAGE =
             """
-            usage: hack/bench [AREA [PART...] | AREA,AREA...] [FLAG...]
+            usage: hack/bench [AREA [PART...] | AREA,AREA... | headline] [FLAG...]
 
               --check              exit with 1 if a ratio misses its limit in targets.tsv; a failed
                                    measurement always exits with 2
@@ -37,6 +38,11 @@ public final class Options {
               --objects N          for apiserver: the length of the lists; leaves RESULTS.md unchanged
               --minutes N          for churn: its length; the limits are for the default of 60
               --rate N             for churn: the rounds in a minute
+              --java-options TEXT  for large max: added to the cluster's JAVA_TOOL_OPTIONS, to try another collector
+
+            headline measures the sections behind the first table of RESULTS.md, and is the only run
+            that changes this table. The parts `pods three`, `large nodes` and `large max` are not
+            measured with the rest of their area.
 
             With flags but no area, all areas except churn and large are measured. The variable
             RESULTS names another file.
@@ -47,10 +53,15 @@ public final class Options {
     private static final List<Section> AGAINST =
             List.of(Section.DEPLOYMENT, Section.PODS, Section.ETCDCTL, Section.WRITES);
 
+    private static final Set<String> HEADLINE_WORDS =
+            Set.of("headline", "--check", "--prepare", "--smoke");
+
     private final List<Section> sections;
     private final Set<String> switches = new HashSet<>();
     private final Map<String, Integer> numbers = new HashMap<>();
+    private final boolean headline;
     private @Nullable Path peer;
+    private String javaOptions = "";
 
     /**
      * @throws IllegalArgumentException with a sentence for the user
@@ -75,18 +86,29 @@ public final class Options {
                     switches.addAll(List.of(word, "--short"));
                 }
                 case "--peer" -> peer = executable(value(word, words));
+                case "--java-options" -> javaOptions = value(word, words).strip();
                 default -> names.add(word);
             }
         }
         require(
                 !has("--against") || names.isEmpty(),
                 "--against chooses its areas itself, and takes no " + String.join(" ", names));
-        sections =
-                has("--against")
-                        ? AGAINST
-                        : names.isEmpty() && !switches.isEmpty()
-                                ? Stream.of(Section.values()).filter(Section::byDefault).toList()
-                                : choose(names);
+        headline = names.contains("headline");
+        require(
+                !headline || HEADLINE_WORDS.containsAll(args),
+                "headline has fixed sections and sizes, and takes only --check, --prepare and --smoke");
+        if (has("--against")) {
+            sections = AGAINST;
+        } else if (headline) {
+            sections = Headline.sections();
+        } else if (names.isEmpty() && !switches.isEmpty()) {
+            sections = Stream.of(Section.values()).filter(Section::byDefault).toList();
+        } else {
+            sections = choose(names);
+        }
+        require(
+                javaOptions.isEmpty() || sections.equals(List.of(Section.MAXIMUM)),
+                "--java-options is only for `large max`");
     }
 
     private static List<Section> choose(List<String> names) {
@@ -100,10 +122,15 @@ public final class Options {
         }
         List<Section> ofArea = all.stream().filter(each -> each.area().equals(area)).toList();
         require(!ofArea.isEmpty(), USAGE + " " + String.join(" ", areasOf(all)));
+        if (names.size() == 1) {
+            return ofArea.stream().filter(Section::withArea).toList();
+        }
         List<String> known = ofArea.stream().map(Section::part).toList();
-        List<String> parts = names.size() == 1 ? known : names.subList(1, names.size());
+        List<String> parts = names.subList(1, names.size());
         String hint =
-                known.size() == 1 ? "" : "; parts of " + area + ": " + String.join(" ", known);
+                known.size() == 1
+                        ? ""
+                        : "; parts of " + area + ": " + String.join(" ", known).strip();
         parts.forEach(part -> require(known.contains(part), "unknown argument " + part + hint));
         return ofArea.stream().filter(each -> parts.contains(each.part())).toList();
     }
@@ -148,6 +175,16 @@ public final class Options {
 
     public List<Section> sections() {
         return sections;
+    }
+
+    /** Whether this run replaces the headline table. */
+    public boolean headline() {
+        return headline;
+    }
+
+    /** More flags for the JVM of the largest cluster; may be empty. */
+    public String javaOptions() {
+        return javaOptions;
     }
 
     public boolean has(String flag) {

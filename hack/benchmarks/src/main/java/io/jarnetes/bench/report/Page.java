@@ -10,43 +10,34 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** RESULTS.md: a summary of ten rows, the machine and the method, and all sections in order. */
+/** RESULTS.md: the {@link Headline}, the machine and the method, and all sections in order. */
 public final class Page {
     private static final String NOT_MEASURED = "Not measured.";
     private static final String FAILED =
             "**The measurement failed**, so figures are missing or have fewer rounds.";
-    private static final Pattern RUN = Pattern.compile("(?m)^- Run (\\d+): (.*)");
-    private static final Pattern ORIGIN = Pattern.compile("^`hack/bench[^`]*`, run (\\d+)\\.\\s*");
-    private static final Pattern FIGURE = Pattern.compile("\\{(.*?)}");
+    private static final String NO_HEADLINE = "`" + Headline.COMMAND + "` hasn't been run.";
+    private static final Pattern HEADLINE =
+            Pattern.compile("(?s)\\A# Benchmark results\n\n(.*?)\n\nThe tables below ");
+    private static final Pattern MACHINE = Pattern.compile("(?m)^- Machine (\\d+): (.*)\\.$");
+    private static final Pattern ORIGIN =
+            Pattern.compile("^`hack/bench[^`]*` on machine (\\d+), (.*)\\s*");
 
     @SuppressWarnings("InlineFormatString") // too long for a method
     private static final String TOP =
             """
             # Benchmark results
 
-            | what | Jarnetes | upstream | upstream's version |
-            |---|---|---|---|
-            | Time to start a new control plane | {startup.fresh} |
-            | Memory of an idle control plane | {idle.up.rss} |
-            | Pods that become ready, of 3,000 on 100 nodes | {pods.rate} |
-            | Time to restart with many CRDs, until one is served | {definitions.restart.served} |
-            | Pods that the API server creates | {apiserver.create.pod.rate} |
-            | Puts to three etcd members from Go clients | {go.put.rate} |
-            | Time to replace a failed etcd leader | {cluster.failover} |
-            | Memory of one etcd member | {cluster.one.rss} |
-            | Renewals of etcd leases over a network | {network.renew.rate} |
-            | Time for one call of etcdctl | {etcdctl.get} |
+            %s
 
-            These figures come from full runs. Where several versions of upstream were measured, \
-            the row has the fastest. \
             The tables below mark each figure in which Jarnetes is behind with `worse` (%d in all), \
             and each that misses our own limit with `MISSED` (%d).%s
 
             ## Machine and method
 
             `hack/bench` writes this page; don't edit it by hand. \
-            [Performance](../../docs/dev/performance.md#benchmarks) says how to run it. Each section \
-            names the run that measured it:
+            [Performance](../../docs/dev/performance.md#benchmarks) says how to run it. The sections \
+            come from different runs, so compare figures only within one. Each names its commit, \
+            and one of these machines:
 
             %s
             The method is the same in all sections:
@@ -68,26 +59,30 @@ public final class Page {
             our side, as does the creation of certificates.
             """;
 
-    /**
-     * @param conditions the machine, the date and the size of the run
-     */
-    private record Measurement(String conditions, String body) {}
+    private record Measurement(Origin origin, String body) {}
 
     private final Map<Section, Measurement> sections = new EnumMap<>(Section.class);
+    private String headline;
 
     /**
      * @param text the page so far; may be empty
      */
     public Page(String text) {
-        Map<String, String> runs = new HashMap<>();
-        RUN.matcher(text).results().forEach(run -> runs.put(run.group(1), run.group(2)));
+        Matcher top = HEADLINE.matcher(text);
+        headline = top.find() ? top.group(1) : NO_HEADLINE;
+        Map<String, String> machines = new HashMap<>();
+        MACHINE.matcher(text).results().forEach(each -> machines.put(each.group(1), each.group(2)));
         for (Section section : Section.values()) {
             String[] halves = text.split(Pattern.quote(heading(section)), 2);
             String written = halves.length < 2 ? "" : halves[1].split("\n## ", 2)[0].strip();
             Matcher origin = ORIGIN.matcher(written);
             if (origin.find()) {
-                String conditions = runs.getOrDefault(origin.group(1), "unknown conditions.");
-                sections.put(section, new Measurement(conditions, written.substring(origin.end())));
+                String machine = machines.getOrDefault(origin.group(1), "unknown");
+                sections.put(
+                        section,
+                        new Measurement(
+                                new Origin(machine, origin.group(2)),
+                                written.substring(origin.end())));
             }
         }
     }
@@ -96,51 +91,43 @@ public final class Page {
         return "\n## " + section.heading() + "\n\n";
     }
 
-    /**
-     * Replaces one section.
-     *
-     * @param conditions one line with the machine, the date and the size of the run
-     */
-    public void put(Section section, String conditions, String body, boolean failed) {
-        sections.put(section, new Measurement(conditions, (failed ? FAILED + "\n\n" : "") + body));
+    /** Replaces one section, and leaves the headline as it is. */
+    public void put(Section section, Origin origin, String body, boolean failed) {
+        sections.put(section, new Measurement(origin, (failed ? FAILED + "\n\n" : "") + body));
+    }
+
+    void putHeadline(String text) {
+        headline = text;
     }
 
     public String text() {
         List<Row> rows = sections.values().stream().flatMap(each -> Row.in(each.body)).toList();
-        List<String> runs =
-                sections.values().stream().map(Measurement::conditions).distinct().toList();
-        String top =
-                TOP.formatted(
-                        count(rows, Row.WORSE),
-                        count(rows, Target.MISSED),
-                        incomplete(),
-                        numbered(runs));
+        List<String> machines =
+                sections.values().stream().map(each -> each.origin.machine()).distinct().toList();
         StringBuilder page =
-                new StringBuilder(FIGURE.matcher(top).replaceAll(name -> summary(name.group(1))));
+                new StringBuilder(
+                        TOP.formatted(
+                                headline,
+                                count(rows, Row.WORSE),
+                                count(rows, Target.MISSED),
+                                incomplete(),
+                                numbered(machines)));
         for (Section section : Section.values()) {
-            page.append(heading(section)).append(text(section, runs)).append('\n');
+            page.append(heading(section)).append(text(section, machines)).append('\n');
         }
         return page.toString();
     }
 
-    private String text(Section section, List<String> runs) {
+    private String text(Section section, List<String> machines) {
         Measurement measured = sections.get(section);
         if (measured == null) {
             return NOT_MEASURED;
         }
-        int run = runs.indexOf(measured.conditions) + 1;
-        return ("`" + section.command() + "`, run " + run + ".\n\n" + measured.body).strip();
-    }
-
-    /** The few rounds of a short run vary too much for a headline. */
-    private String summary(String name) {
-        return sections.values().stream()
-                .filter(each -> !each.conditions.matches(".*`--(short|smoke)`.*"))
-                .flatMap(each -> Row.in(each.body))
-                .filter(row -> row.name().equals(name))
-                .map(Row::medians)
-                .findFirst()
-                .orElse("no full run | no full run | none");
+        int machine = machines.indexOf(measured.origin.machine()) + 1;
+        return "`%s` on machine %d, %s\n\n%s"
+                .formatted(
+                        section.command(), machine, measured.origin.circumstances(), measured.body)
+                .strip();
     }
 
     private static long count(List<Row> rows, String verdict) {
@@ -159,9 +146,9 @@ public final class Page {
         return headings.isEmpty() ? "" : "\n\n**Failed or not measured:** " + headings + ".";
     }
 
-    private static String numbered(List<String> runs) {
-        return IntStream.range(0, runs.size())
-                .mapToObj(index -> "- Run " + (index + 1) + ": " + runs.get(index) + "\n")
+    private static String numbered(List<String> machines) {
+        return IntStream.range(0, machines.size())
+                .mapToObj(index -> "- Machine " + (index + 1) + ": " + machines.get(index) + ".\n")
                 .collect(Collectors.joining());
     }
 }

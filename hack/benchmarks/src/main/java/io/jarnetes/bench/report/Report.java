@@ -5,19 +5,22 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The outcome of a run. Each section is written at once, so that a later failure loses nothing. */
 public final class Report {
     private final Map<String, Target> targets;
     private final @Nullable Path file;
-    private final String conditions;
+    private final Origin origin;
     private final PrintStream out;
     private final Set<Section> recorded = EnumSet.noneOf(Section.class);
+    private final Map<Section, String> completeTables = new EnumMap<>(Section.class);
     private final List<String> missed = new ArrayList<>();
     private final List<String> failures = new ArrayList<>();
 
@@ -25,10 +28,10 @@ public final class Report {
      * @param file RESULTS.md; null to only print the figures
      */
     public Report(
-            Map<String, Target> targets, @Nullable Path file, String conditions, PrintStream out) {
+            Map<String, Target> targets, @Nullable Path file, Origin origin, PrintStream out) {
         this.targets = targets;
         this.file = file;
-        this.conditions = conditions;
+        this.origin = origin;
         this.out = out;
     }
 
@@ -39,14 +42,30 @@ public final class Report {
             return;
         }
         missed.addAll(figures.missed(targets));
+        String table = figures.table(targets);
         if (failed) {
             failures.add(section.command());
+        } else {
+            completeTables.put(section, table);
         }
-        String table = figures.table(targets);
         out.println("== " + section.heading() + (failed ? ": FAILED" : "") + "\n" + table);
+        edit(page -> page.put(section, origin, method.strip() + "\n\n" + table, failed));
+    }
+
+    /** Prints and writes the headline table. It has only figures that this run has recorded. */
+    public synchronized void recordHeadline() throws IOException {
+        if (!Headline.isComplete(completeTables)) {
+            failures.add(Headline.COMMAND);
+        }
+        String text = Headline.text(origin, completeTables);
+        out.println("== The headline\n" + text);
+        edit(page -> page.putHeadline(text));
+    }
+
+    private void edit(Consumer<Page> change) throws IOException {
         if (file != null) {
             Page page = new Page(Files.exists(file) ? Files.readString(file) : "");
-            page.put(section, conditions, method.strip() + "\n\n" + table, failed);
+            change.accept(page);
             Files.writeString(file, page.text());
         }
     }

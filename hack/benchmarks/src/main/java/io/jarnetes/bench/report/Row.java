@@ -2,9 +2,7 @@ package io.jarnetes.bench.report;
 
 import java.util.stream.Stream;
 
-/**
- * A figure as RESULTS.md shows it. The summary reads these back, so the page is the only record.
- */
+/** A figure as RESULTS.md shows it. The page is the only record, so rows are read back from it. */
 record Row(
         String name,
         String unit,
@@ -33,15 +31,12 @@ record Row(
                 .map(c -> new Row(c[1], c[2], c[3], c[4], c[5], c[6], c[7], c[8]));
     }
 
-    /** Three cells for the summary: both medians with their unit, and the baseline's name. */
-    String medians() {
-        String suffix = " " + (unit.equals("/s") ? "per second" : unit);
-        return ours.split(" ", 2)[0]
-                + suffix
-                + " | "
-                + theirs.split(" ", 2)[0]
-                + suffix
-                + " | "
-                + beside;
+    /** The headline's cells: both medians with their unit, the baseline, ratio and verdict. */
+    String summary() {
+        return String.join(" | ", median(ours), median(theirs), beside, ratio, verdict);
+    }
+
+    private String median(String cell) {
+        return cell.split(" ", 2)[0] + " " + (unit.equals("/s") ? "per second" : unit);
     }
 }

@@ -8,6 +8,7 @@ public enum Section {
     MEMBER_LOSS("member-loss", "", "Losing one member of three"),
     SCHEDULER("scheduler", "", "Pods in thousands"),
     PODS("pods", "", "3,000 Pods in a new cluster"),
+    PODS_WITH_THREE("pods", "three", "3,000 Pods in a new cluster with three members"),
     MANY_WATCHERS("growth", "watchers", "Growth: watchers"),
     MANY_NAMESPACES("growth", "namespaces", "Growth: namespaces"),
     MANY_PODS("growth", "pods", "Growth: Pods"),
@@ -44,7 +45,9 @@ public enum Section {
     CHURN("churn", "", "A cluster under churn"),
     LARGE_BESIDE_UPSTREAM("large", "upstream", "A large cluster: beside upstream"),
     LARGEST("large", "one", "A large cluster: in a heap of 4 GiB"),
-    LARGE_WITH_THREE("large", "three", "A large cluster: three members");
+    LARGE_WITH_THREE("large", "three", "A large cluster: three members"),
+    MANY_NODES("large", "nodes", "The largest cluster: starting its nodes"),
+    MAXIMUM("large", "max", "The largest cluster: in a heap of 8 GiB");
 
     private final String area;
     private final String part;
@@ -60,7 +63,7 @@ public enum Section {
         return area;
     }
 
-    /** Empty if the area has no parts. */
+    /** Empty if the area alone names this section. */
     public String part() {
         return part;
     }
@@ -71,7 +74,12 @@ public enum Section {
 
     /** Whether a run of all areas has it. Churn and large clusters would each add an hour. */
     public boolean byDefault() {
-        return this != CHURN && !area.equals("large");
+        return withArea() && this != CHURN && !area.equals("large");
+    }
+
+    /** Whether a run of its area has it. The others are measured only if their part is named. */
+    public boolean withArea() {
+        return this != PODS_WITH_THREE && this != MANY_NODES && this != MAXIMUM;
     }
 
     /** The command that measures only this section. */

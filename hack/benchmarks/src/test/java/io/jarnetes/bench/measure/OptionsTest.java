@@ -22,6 +22,9 @@ class OptionsTest {
                 .containsExactlyElementsOf(
                         EnumSet.complementOf(
                                 EnumSet.of(
+                                        Section.PODS_WITH_THREE,
+                                        Section.MANY_NODES,
+                                        Section.MAXIMUM,
                                         Section.CHURN,
                                         Section.LARGE_BESIDE_UPSTREAM,
                                         Section.LARGEST,
@@ -44,6 +47,26 @@ class OptionsTest {
     }
 
     @Test
+    void somePartsAreMeasuredOnlyIfNamed() {
+        assertThat(parse("pods").sections()).containsExactly(Section.PODS);
+        assertThat(parse("large").sections())
+                .containsExactly(
+                        Section.LARGE_BESIDE_UPSTREAM, Section.LARGEST, Section.LARGE_WITH_THREE);
+        assertThat(parse("large max --java-options -XX:+UseParallelGC").javaOptions())
+                .isEqualTo("-XX:+UseParallelGC");
+    }
+
+    @Test
+    void onlyHeadlineReplacesTheHeadline() {
+        Options options = parse("headline --check");
+        assertThat(options.headline()).isTrue();
+        assertThat(options.sections())
+                .contains(Section.PODS_WITH_THREE)
+                .doesNotContain(Section.PODS);
+        assertThat(parse("--check").headline()).isFalse();
+    }
+
+    @Test
     void flagsChooseSizes() {
         assertThat(parse("startup --runs 9").number("--runs", 5)).isEqualTo(9);
         assertThat(parse("idle").size("full", "short", "smoke")).isEqualTo("full");
@@ -56,6 +79,11 @@ class OptionsTest {
         "--against,needs a value",
         "idle --against HEAD,takes no idle",
         "storage one,parts of storage: process",
+        "headline --short,fixed sections and sizes",
+        "headline --runs 1,fixed sections and sizes",
+        "idle headline,fixed sections and sizes",
+        "pods one,parts of pods: three",
+        "large --java-options -Xss1m,only for `large max`",
         "idle --fast,unknown argument --fast",
         "startup --runs,needs a value",
         "startup --runs x,from 1 to",
