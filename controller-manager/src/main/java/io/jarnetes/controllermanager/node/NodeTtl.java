@@ -32,7 +32,7 @@ public final class NodeTtl {
     }
 
     private static void set(ApiClient client, Informer nodes, KubeObject node) {
-        String wanted = Integer.toString(seconds(nodes.list().size()));
+        String wanted = Integer.toString(seconds(nodes.size()));
         if (!node.annotation(ANNOTATION).equals(wanted)) {
             client.patch(
                     Resource.NODES.path(node),

@@ -8,7 +8,9 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits how fast pods are evicted from nodes that aren't ready. Each zone has its own rate: lower
@@ -52,7 +54,11 @@ final class Disruption {
         }
     }
 
+    /** How a node is counted. */
+    private record Member(String zone, boolean ready) {}
+
     private final Map<String, Zone> zones = new TreeMap<>();
+    private final Map<String, Member> members = new HashMap<>();
     private final Duration normalPause;
     private final Duration slowPause;
     private final int large;
@@ -88,31 +94,49 @@ final class Disruption {
     }
 
     /**
-     * Updates the state of all zones.
+     * Updates the state of all zones. Nodes that aren't named count as they did before, so that a
+     * change costs the same in a cluster of any size.
      *
+     * @param changed the nodes that are new or may have changed
+     * @param deleted the names of the nodes that are gone
      * @return whether a node is ready again after none was
      */
-    synchronized boolean observe(List<Node> nodes) {
-        Map<String, int[]> counts = new HashMap<>();
-        for (Node node : nodes) {
-            if (node.labels().containsKey(EXCLUDED)) {
-                continue;
-            }
-            int[] count = counts.computeIfAbsent(zone(node), name -> new int[2]);
-            count[0]++;
-            count[1] += node.ready() ? 1 : 0;
+    synchronized boolean observe(List<Node> changed, List<String> deleted) {
+        boolean differs = false;
+        for (String name : deleted) {
+            differs |= replace(name, null);
         }
-        zones.keySet().retainAll(counts.keySet());
+        for (Node node : changed) {
+            boolean excluded = node.present("metadata", "labels", EXCLUDED);
+            differs |= replace(node.name(), excluded ? null : new Member(zone(node), node.ready()));
+        }
+        if (!differs) {
+            return false;
+        }
+        zones.values().removeIf(zone -> zone.nodes == 0);
         boolean before = all;
-        all = !counts.isEmpty();
-        counts.forEach((name, count) -> {
-            Zone zone = zones.computeIfAbsent(name, key -> new Zone());
-            zone.nodes = count[0];
-            zone.ready = count[1];
+        all = !zones.isEmpty();
+        for (Zone zone : zones.values()) {
             zone.state = zone.seen();
             all &= zone.state == ZoneState.FULL_DISRUPTION;
-        });
+        }
         return before && !all;
+    }
+
+    /** Returns whether the node counts differently now. */
+    private boolean replace(String name, @Nullable Member now) {
+        Member before = now == null ? members.remove(name) : members.put(name, now);
+        count(before, -1);
+        count(now, 1);
+        return !Objects.equals(before, now);
+    }
+
+    private void count(@Nullable Member member, int step) {
+        if (member != null) {
+            Zone zone = zones.computeIfAbsent(member.zone, key -> new Zone());
+            zone.nodes += step;
+            zone.ready += member.ready ? step : 0;
+        }
     }
 
     /** Whether no node at all is ready, so that nothing is evicted. */

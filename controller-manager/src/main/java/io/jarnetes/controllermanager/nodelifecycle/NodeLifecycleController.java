@@ -20,11 +20,13 @@ import io.jarnetes.kubemodel.objects.Pod;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -77,11 +79,8 @@ public final class NodeLifecycleController {
 
     private final Map<String, Seen> seen = new ConcurrentHashMap<>();
 
-    /** Counts changes of nodes that may affect the state of zones. */
-    private final AtomicLong changes = new AtomicLong();
-
-    /** The value of {@link #changes} when the zones were last updated. */
-    private long judged = -1;
+    /** Nodes that were added, changed or deleted since the zones were last updated. */
+    private final Queue<String> changed = new ConcurrentLinkedQueue<>();
 
     private final Keyed keyed;
 
@@ -114,22 +113,19 @@ public final class NodeLifecycleController {
                                 "RegisteredNode",
                                 "Node %s event: Registered Node %s in Controller"
                                         .formatted(node.name(), node.name()));
-                        changes.incrementAndGet();
+                        changed.add(node.name());
                         keyed.add(node.name());
                     }
 
                     @Override
                     public void updated(KubeObject before, KubeObject after) {
-                        if (before.conditionTrue("Ready") != after.conditionTrue("Ready")
-                                || !before.labels().equals(after.labels())) {
-                            changes.incrementAndGet();
-                        }
+                        changed.add(after.name());
                         keyed.add(after.name());
                     }
 
                     @Override
                     public void deleted(KubeObject node) {
-                        changes.incrementAndGet();
+                        changed.add(node.name());
                         seen.remove(node.name());
                         granted.remove(node.name());
                         events.normal(
@@ -151,14 +147,12 @@ public final class NodeLifecycleController {
             return;
         }
         keyed.addAfter(name, Rhythm.untilNext(period, monotonic));
-        boolean lost =
-                silent(node)
-                        && !node.condition("Ready").status().equals("Unknown")
-                        && confirmedSilent(name);
-        if (lost) {
+        if (silent(node)
+                && !node.condition("Ready").status().equals("Unknown")
+                && confirmedSilent(name)) {
             node = markUnknown(node);
         }
-        updateZones(node, lost);
+        updateZones(node);
         correct(node);
         // A kubelet that reports itself as not ready takes care of its own pods.
         if (SILENT.contains(node.condition("Ready").reason())) {
@@ -170,15 +164,23 @@ public final class NodeLifecycleController {
      * Updates the state of the zones after a change. Workers wait for each other here, so that none
      * decides about evictions by a state that another one is just replacing.
      *
-     * @param lost whether this node has just become silent, which the informer doesn't know yet
+     * @param node newer than the informer's after our own write, but older if the node has changed
+     *     since the worker read it
      */
-    private synchronized void updateZones(Node node, boolean lost) {
-        long now = changes.get();
-        if (!lost && now == judged) {
-            return;
+    private synchronized void updateZones(Node node) {
+        boolean ahead = !nodes.reached(node.resourceVersion());
+        List<Node> present = new ArrayList<>();
+        List<String> deleted = new ArrayList<>();
+        // The informer may show a change of this node before its handler has reported it.
+        for (String name = node.name(); name != null; name = changed.poll()) {
+            Node known = nodes.get(name).map(Node::new).orElse(null);
+            if (known == null) {
+                deleted.add(name);
+            } else {
+                present.add(ahead && name.equals(node.name()) ? node : known);
+            }
         }
-        judged = now;
-        if (disruption.observe(current(node))) {
+        if (disruption.observe(present, deleted)) {
             log.info(
                     "Controller detected that some Nodes are Ready. Exiting master disruption"
                             + " mode");
@@ -186,18 +188,6 @@ public final class NodeLifecycleController {
             Instant again = monotonic.instant();
             seen.replaceAll((silent, last) -> last.again(last.stored(), again));
         }
-    }
-
-    /**
-     * All nodes in their latest known state. The given one is newer than the informer's after our
-     * own write, but older if the node has changed since the worker read it.
-     */
-    private List<Node> current(Node node) {
-        boolean ahead = !nodes.reached(node.resourceVersion());
-        return nodes.list().stream()
-                .map(Node::new)
-                .map(other -> ahead && other.name().equals(node.name()) ? node : other)
-                .toList();
     }
 
     /** Whether the node may get the taint that evicts its pods; if not, checks it again later. */

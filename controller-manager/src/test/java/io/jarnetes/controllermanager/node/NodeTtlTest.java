@@ -17,6 +17,22 @@ class NodeTtlTest {
     }
 
     @Test
+    void countsAllNodes() {
+        try (World world = new World()) {
+            for (int i = 0; i <= 100; i++) {
+                world.put(Resource.NODES, "{metadata: {name: n" + i + "}}");
+            }
+            world.start(NodeTtl::start);
+            world.until(
+                    "the time for 101 nodes",
+                    () ->
+                            world.get(Resource.NODES, "n0")
+                                    .annotation("node.alpha.kubernetes.io/ttl")
+                                    .equals("15"));
+        }
+    }
+
+    @Test
     void annotatesEveryNode() {
         try (World world = new World()) {
             world.put(Resource.NODES, "{metadata: {name: a, annotations: {other: x}}}");

@@ -42,6 +42,30 @@ class DisruptionTest {
         return all;
     }
 
+    private boolean observe(List<KubeObject> changed) {
+        return disruption.observe(Node.all(changed), List.of());
+    }
+
+    @Test
+    void aChangeNeedsOnlyTheChangedNode() {
+        observe(nodes("a", 3, 2));
+        observe(List.of(node("a0", "a", false, "")));
+        assertThat(disruption.state(" a")).isEqualTo(ZoneState.PARTIAL_DISRUPTION);
+        observe(List.of(node("a0", "b", false, "")));
+        assertThat(disruption.state(" a")).isEqualTo(ZoneState.NORMAL);
+        assertThat(disruption.state(" b")).isEqualTo(ZoneState.FULL_DISRUPTION);
+        disruption.observe(List.of(), List.of("a0", "a1", "a2"));
+        assertThat(disruption.state(" b")).isEqualTo(ZoneState.INITIAL);
+        assertThat(disruption.everywhere()).isTrue();
+    }
+
+    @Test
+    void aNodeThatIsReportedAgainCountsOnce() {
+        observe(nodes("a", 1, 2));
+        observe(List.of(node("a2", "a", false, ""), node("a2", "a", false, "")));
+        assertThat(disruption.state(" a")).isEqualTo(ZoneState.NORMAL);
+    }
+
     /**
      * A zone is partially disrupted if at least three nodes and 55 % aren't ready, and fully
      * disrupted if all aren't.
@@ -58,7 +82,7 @@ class DisruptionTest {
         "0, 9, FULL_DISRUPTION"
     })
     void theStateOfAZoneFollowsItsNodes(int ready, int silent, ZoneState state) {
-        disruption.observe(Node.all(both(nodes("a", ready, silent), nodes("b", 1, 0))));
+        observe(both(nodes("a", ready, silent), nodes("b", 1, 0)));
         assertThat(disruption.state(" a")).isEqualTo(state);
         assertThat(disruption.state(" b")).isEqualTo(ZoneState.NORMAL);
         assertThat(disruption.everywhere()).isFalse();
@@ -66,7 +90,7 @@ class DisruptionTest {
 
     @Test
     void evictsFromOneNodePerZoneEveryTenSeconds() {
-        disruption.observe(Node.all(both(nodes("a", 3, 2), nodes("b", 3, 1))));
+        observe(both(nodes("a", 3, 2), nodes("b", 3, 1)));
         assertThat(disruption.ask(" a", NOW)).isZero();
         assertThat(disruption.ask(" a", NOW.plusSeconds(4))).isEqualTo(Duration.ofSeconds(6));
         assertThat(disruption.ask(" b", NOW.plusSeconds(4))).isZero();
@@ -75,7 +99,7 @@ class DisruptionTest {
 
     @Test
     void evictsNothingInASmallDisruptedZone() {
-        disruption.observe(Node.all(nodes("a", 2, 48)));
+        observe(nodes("a", 2, 48));
         assertThat(disruption.state(" a")).isEqualTo(ZoneState.PARTIAL_DISRUPTION);
         assertThat(disruption.ask(" a", NOW)).isPositive();
         assertThat(disruption.ask(" a", NOW.plusSeconds(10_000))).isPositive();
@@ -83,7 +107,7 @@ class DisruptionTest {
 
     @Test
     void evictsSlowlyInALargeDisruptedZone() {
-        disruption.observe(Node.all(nodes("a", 2, 49)));
+        observe(nodes("a", 2, 49));
         assertThat(disruption.ask(" a", NOW)).isZero();
         assertThat(disruption.ask(" a", NOW.plusSeconds(40))).isEqualTo(Duration.ofSeconds(60));
         assertThat(disruption.ask(" a", NOW.plusSeconds(100))).isZero();
@@ -91,31 +115,30 @@ class DisruptionTest {
 
     @Test
     void evictsAtTheNormalRateInAFullyDisruptedZone() {
-        disruption.observe(Node.all(both(nodes("a", 0, 4), nodes("b", 2, 0))));
+        observe(both(nodes("a", 0, 4), nodes("b", 2, 0)));
         assertThat(disruption.ask(" a", NOW)).isZero();
         assertThat(disruption.ask(" a", NOW.plusSeconds(10))).isZero();
     }
 
     @Test
     void evictsNothingIfNoNodeIsReady() {
-        disruption.observe(Node.all(both(nodes("a", 0, 2), nodes("b", 0, 1))));
+        observe(both(nodes("a", 0, 2), nodes("b", 0, 1)));
         assertThat(disruption.everywhere()).isTrue();
         assertThat(disruption.ask(" a", NOW)).isPositive();
-        assertThat(disruption.observe(Node.all(both(nodes("a", 0, 2), nodes("b", 0, 1)))))
-                .isFalse();
-        assertThat(disruption.observe(Node.all(both(nodes("a", 1, 1), nodes("b", 0, 1))))).isTrue();
+        assertThat(observe(both(nodes("a", 0, 2), nodes("b", 0, 1)))).isFalse();
+        assertThat(observe(both(nodes("a", 1, 1), nodes("b", 0, 1)))).isTrue();
         assertThat(disruption.everywhere()).isFalse();
         assertThat(disruption.ask(" a", NOW)).isZero();
-        assertThat(disruption.observe(Node.all(nodes("a", 1, 1)))).isFalse();
+        assertThat(observe(nodes("a", 1, 1))).isFalse();
     }
 
     @Test
     void ignoresExcludedNodes() {
         List<KubeObject> nodes = new ArrayList<>(nodes("a", 0, 2));
         nodes.add(node("x", "a", true, ", 'node.kubernetes.io/exclude-disruption': ''"));
-        disruption.observe(Node.all(nodes));
+        observe(nodes);
         assertThat(disruption.everywhere()).isTrue();
-        disruption.observe(Node.all(List.of()));
+        disruption.observe(List.of(), List.of("a0", "a1", "x"));
         assertThat(disruption.everywhere()).isFalse();
     }
 }

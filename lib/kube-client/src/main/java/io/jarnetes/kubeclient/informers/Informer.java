@@ -302,6 +302,16 @@ public final class Informer implements Activity, AutoCloseable {
         }
     }
 
+    /** The number of objects, without the copy that {@link #list()} makes. */
+    public int size() {
+        lock.lock();
+        try {
+            return objects.size();
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** A snapshot of all objects. */
     public List<KubeObject> list() {
         lock.lock();
