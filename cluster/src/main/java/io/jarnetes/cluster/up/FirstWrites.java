@@ -2,6 +2,8 @@ package io.jarnetes.cluster.up;
 
 import io.jarnetes.base.Program;
 import io.jarnetes.cluster.components.Activities;
+import io.jarnetes.cluster.components.CommandLines;
+import io.jarnetes.cluster.observe.Patience;
 import io.jarnetes.cluster.timeout.ProgressTimeout;
 import io.jarnetes.launcher.text.UserException;
 import java.time.Duration;
@@ -24,15 +26,30 @@ public final class FirstWrites {
 
     private FirstWrites() {}
 
+    /**
+     * A new cluster's nodes open their watches only now, and each poll asks all of them. So the
+     * limit and the pause grow with the cluster.
+     */
+    record Timing(Duration limit, Duration poll) {
+        static Timing of(boolean existing, Patience patience) {
+            return new Timing(
+                    existing ? EXISTING_LIMIT : patience.stretch(NEW_LIMIT),
+                    patience.stretch(POLL));
+        }
+    }
+
     /** Returns false if time runs out first. */
     public static boolean await(
-            List<Program> running, boolean existing, CompletableFuture<?> stop) {
-        Duration limit = existing ? EXISTING_LIMIT : NEW_LIMIT;
-        Activities activities = new Activities(running, limit);
-        ProgressTimeout timeout = new ProgressTimeout(limit);
+            List<Program> running,
+            CommandLines lines,
+            boolean existing,
+            CompletableFuture<?> stop) {
+        Timing timing = Timing.of(existing, Patience.of(lines));
+        Activities activities = new Activities(running, timing.limit());
+        ProgressTimeout timeout = new ProgressTimeout(timing.limit());
         try {
             return timeout.await(
-                    POLL,
+                    timing.poll(),
                     () ->
                             stop.isDone()
                                     || (existing ? activities.atRest() : isFinished(activities)));

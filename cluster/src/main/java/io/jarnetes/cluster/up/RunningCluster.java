@@ -298,7 +298,7 @@ public final class RunningCluster implements AutoCloseable {
             staticPods.awaitMirrors(stop);
         }
         if (!options.components().apiOnly()
-                && !FirstWrites.await(starter.running(), existing, stop)
+                && !FirstWrites.await(starter.running(), lines, existing, stop)
                 && !existing) {
             progress.notice(
                     "Warning: the controllers haven't finished their first writes; see `jarnetes logs kube-controller-manager`");

@@ -119,7 +119,7 @@ public final class RunningChallenge implements Extension {
         } else if (awaitHealthy(ready, launched, stop, shown)) {
             stage.controls().components().ready();
             stage.staticPods().awaitMirrors(stop);
-            FirstWrites.await(stage.running(), false, stop);
+            FirstWrites.await(stage.running(), stage.lines(), false, stop);
             challenge.setup().run(stage, challenge.goals());
             if (!stop.isDone()) {
                 ChallengeFiles.markBuilt(dir);
