@@ -19,6 +19,24 @@ import java.util.concurrent.CompletableFuture;
  * commands, one on each line, and the control plane ends when that program ends, for whatever
  * reason. Each command is answered with one line on standard output, {@code ok COMMAND} or {@code
  * error COMMAND: REASON}. If it has a result, those lines come first, each after {@code "| "}.
+ *
+ * <ul>
+ *   <li>{@code save NAME} and {@code reset NAME} save and restore all objects.
+ *   <li>{@code advance PT5M} moves the cluster's clock forward by an ISO 8601 duration.
+ *   <li>{@code token NAMESPACE/NAME} returns a ServiceAccount's token.
+ *   <li>{@code redirect NAMESPACE/NAME PORT} sends a Service's webhooks to a port, and returns the
+ *       certificate's folder within the data directory. {@code end-redirect NAMESPACE/NAME} undoes
+ *       that.
+ *   <li>{@code restart-apiserver}, {@code stop-node NAME}, {@code start-node NAME} and {@code
+ *       compact} cause faults.
+ *   <li>{@code kubeconfig} puts an RSA key into {@code pki/admin.kubeconfig}, for older Java
+ *       clients.
+ *   <li>{@code record} starts to note denied requests and skipped webhooks. It also prints up to
+ *       100 {@code Warning:} lines about missing or simulated features, as they occur.
+ *   <li>{@code notes 2026-01-31T12:00:00Z} returns the first revision that was written since then,
+ *       and a line for each note.
+ *   <li>{@code keep} lets the control plane go on after standard input is closed.
+ * </ul>
  */
 public final class Owner implements AutoCloseable {
 

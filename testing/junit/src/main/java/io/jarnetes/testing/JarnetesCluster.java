@@ -127,7 +127,8 @@ public final class JarnetesCluster implements AutoCloseable {
     /**
      * Redirects all admission and conversion webhooks of a Service to an HTTPS port on 127.0.0.1,
      * whatever their {@code caBundle}. This lasts until the result is closed or replaced by another
-     * call. The server may start afterwards, with the result's certificate.
+     * call. The server may start afterwards, with the result's certificate. Admission webhooks that
+     * are added later apply at once.
      *
      * @throws JarnetesException if the Service doesn't exist and no webhook names it
      */
@@ -208,7 +209,7 @@ public final class JarnetesCluster implements AutoCloseable {
         command("stop-node " + OperatorAccess.checked(name, "node"));
     }
 
-    /** Starts a node that {@link #stopNode} has stopped, and waits until it is ready. */
+    /** Starts a stopped node, and waits until it and its remaining Pods are ready. */
     public void startNode(String name) {
         command("start-node " + OperatorAccess.checked(name, "node"));
     }
@@ -233,7 +234,20 @@ public final class JarnetesCluster implements AutoCloseable {
      * bound, a custom resource by its condition {@code Ready} or else its status. A status of an
      * older generation doesn't count, and a kind without a status is ready at once. A custom status
      * with an unknown meaning is accepted, with a warning, once it has stopped changing for two
-     * seconds.
+     * seconds, or at the time limit unless the word for its state is still changing. A status has
+     * an unknown meaning in these cases:
+     *
+     * <ul>
+     *   <li>Its state is an unknown word, such as Forwarding, and it has no field {@code ready}.
+     *   <li>Conditions may still come, and it has neither a state nor {@code ready}.
+     *   <li>It has conditions without {@code Ready}, and your class can't hold conditions.
+     *   <li>The CRD has no status subresource, and {@code observedGeneration} is behind by more
+     *       than one.
+     * </ul>
+     *
+     * <p>Conditions may still come if the CRD declares them, or if it allows any field and your
+     * class can hold them. A {@code GenericKubernetesResource} then waits for {@code Ready}. If the
+     * CRD's schema drops every field of the status, the wait fails at once.
      *
      * @return the object in its ready state
      * @throws AssertionError with its conditions, its Pods' states and their warning events, if
@@ -267,7 +281,9 @@ public final class JarnetesCluster implements AutoCloseable {
     }
 
     /**
-     * Waits until an object is gone.
+     * Waits until the object with this UID is gone. An object without a namespace is looked for in
+     * {@code default}. If it isn't there, this waits for objects of that name that are being
+     * deleted in other active namespaces, and warns of those that aren't.
      *
      * @throws AssertionError if that takes longer than {@link #PATIENCE}
      */

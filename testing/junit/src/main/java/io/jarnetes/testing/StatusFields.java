@@ -9,6 +9,15 @@ import java.util.stream.Stream;
 /**
  * Reads the status fields that custom resources commonly have instead of conditions. Only whole
  * values count: Forwarding or FailoverReady may well be final states.
+ *
+ * <ul>
+ *   <li>{@code ready} must be true, {@code 3/3} or the like, or a count that reaches {@code
+ *       spec.replicas}, which is 1 if it is missing.
+ *   <li>If there is a {@code readyReplicas} or {@code availableReplicas}, one of them must reach
+ *       {@code spec.replicas}.
+ *   <li>{@code error} and {@code errorMessage} must be empty, or a word such as {@code none}.
+ *   <li>{@code phase}, {@code state} and {@code status} are looked up in the two lists below.
+ * </ul>
  */
 final class StatusFields {
 

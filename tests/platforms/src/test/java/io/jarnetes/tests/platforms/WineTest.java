@@ -16,7 +16,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.testcontainers.containers.GenericContainer;
 
-/** Windows' Java, under Wine. */
+/**
+ * Windows' Java, under Wine.
+ *
+ * <p>The same set-up can run a module's first tier by hand, as docs/reference/platforms.md
+ * describes. {@code hack/lib/peers .cache/peers wine} gets Wine and that Java, which need Debian
+ * 13's C library. That Java lacks {@code jdk.naming.dns}, which the tests of SRV records need. It
+ * also warns about processor groups, in the output of child processes too. Tests that need OpenSSL
+ * or socket files are skipped.
+ */
 @Tag("platforms")
 @LongTest
 @SuppressWarnings("NullAway.Init") // set before all tests
