@@ -45,8 +45,8 @@ final class LaunchersBench {
     /** The cache of our own commands is the last one. */
     private static final String AWAIT_TRAINING =
             """
-            until [ -f ../jarnetes-cli.aot ]; do
-              [ ! -f ../jarnetes-training.failed ] || { cat ../jarnetes-training.log; exit 1; }
+            until [ -f ../jarnetes*-cli.aot ]; do
+              [ ! -f ../jarnetes*-training.failed ] || { cat ../jarnetes-training.log; exit 1; }
               sleep 1
             done
             """;
@@ -88,6 +88,7 @@ final class LaunchersBench {
                                 figures,
                                 "image",
                                 round(container, "/opt/jarnetes/bin/jarnetes", "/data")));
+        NewerJdkBench.run(run);
     }
 
     private static int rounds(Run run) {

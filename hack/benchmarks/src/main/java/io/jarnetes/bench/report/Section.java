@@ -24,6 +24,7 @@ public enum Section {
     ETCDCTL("etcdctl", "", "etcdctl"),
     FROM_CLONE("launchers", "run", "Starting with hack/run"),
     FROM_IMAGE("launchers", "image", "Starting from the image"),
+    NEWER_JDK("launchers", "jdk", "Starting on a newer JDK"),
     REQUESTS("apiserver", "requests", "API server: requests"),
     LISTS("apiserver", "lists", "API server: lists"),
     WATCHES("apiserver", "watches", "API server: watches"),
