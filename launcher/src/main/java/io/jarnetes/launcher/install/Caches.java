@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 
 /**
- * The start-up caches beside a jar.
+ * One JVM's start-up caches beside a jar.
  *
  * <p>A cache holds the classes of the jar with which it was trained. Some JVMs don't check whether
  * that is still the same jar, and dates can't tell: copies keep, round or reset them. So a jar ends
@@ -19,13 +19,25 @@ import java.util.Locale;
  * zip format's end record, which changes if a tool edits the jar and keeps the digest. {@code
  * launch.sh} and the library for Java tests read the mark from {@code date=} on.
  */
-record Caches(Path jar) {
+record Caches(Path jar, Jvm jvm) {
 
     private static final int DATE_DIGITS = 12;
     private static final int END_BYTES = 128;
 
     Path file(String cache) {
-        return beside(cache.equals("up") ? ".aot" : "-" + cache + ".aot");
+        return ofJvm(ending(cache));
+    }
+
+    static String ending(String cache) {
+        return cache.equals("up") ? ".aot" : "-" + cache + ".aot";
+    }
+
+    /**
+     * A file beside the jar that each version of Java has for itself, such as {@code
+     * jarnetes-jdk27.aot}. With shared files, every switch between two JDKs would start a training.
+     */
+    Path ofJvm(String ending) {
+        return beside(jvm.tuning() == Jvm.Tuning.ALWAYS ? ending : "-jdk" + jvm.feature() + ending);
     }
 
     /** A file whose name is that of the jar, with another ending. */

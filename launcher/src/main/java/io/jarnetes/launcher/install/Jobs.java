@@ -43,6 +43,15 @@ final class Jobs implements AutoCloseable {
         }
     }
 
+    /** A JVM has ended with an error, as opposed to running out of time or being stopped. */
+    static final class FailedException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        private FailedException(String what) {
+            super(what + " has ended with an error");
+        }
+    }
+
     private final Settings settings;
     private final Path folder;
     private final Path log;
@@ -88,6 +97,13 @@ final class Jobs implements AutoCloseable {
         running.remove(job);
     }
 
+    /** Runs a JVM that must succeed, and returns what has been added to the log meanwhile. */
+    String output(String what, List<String> arguments) throws IOException, InterruptedException {
+        int before = Math.toIntExact(Files.size(log));
+        finish(what, start(arguments));
+        return Files.readString(log, StandardCharsets.ISO_8859_1).substring(before);
+    }
+
     void await(String what, Process job, BooleanSupplier condition)
             throws IOException, InterruptedException {
         Duration patience = settings.patience();
@@ -107,7 +123,7 @@ final class Jobs implements AutoCloseable {
                                 each -> !each.isAlive() && SIGNALLED.contains(each.exitValue()))) {
                     settings.stop().complete(true);
                 }
-                throw new IOException(what + " has ended with an error");
+                throw new FailedException(what);
             }
             if (idle.exhausted() || busy.exhausted()) {
                 throw new IOException(

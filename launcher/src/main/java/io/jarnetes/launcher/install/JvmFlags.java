@@ -3,8 +3,6 @@ package io.jarnetes.launcher.install;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,6 +55,13 @@ public final class JvmFlags {
         return List.copyOf(Objects.requireNonNull(lists.get(list), list));
     }
 
+    /** A list as it is for a JVM that needs a {@link Trial}. */
+    List<String> forTrial(String list) {
+        return get(list).stream()
+                .filter(flag -> get("only_measured").stream().noneMatch(flag::contains))
+                .toList();
+    }
+
     String line(String list) {
         return String.join(" ", get(list));
     }
@@ -78,21 +83,8 @@ public final class JvmFlags {
                 .list();
     }
 
-    /** Whether the flags were measured on this kind of JVM. {@code launch.sh} decides the same. */
-    boolean fit(Path javaHome) {
-        try {
-            String release =
-                    Files.readString(javaHome.resolve("release"), StandardCharsets.ISO_8859_1);
-            return release.matches("(?sm).*^JAVA_VERSION=\"" + line("version") + "\\D.*")
-                    && get("foreign").stream().noneMatch(release::contains);
-        } catch (IOException e) {
-            return false;
-        }
-    }
-
-    /** Tells the user of any other JVM what they are missing. */
+    /** Tells the user of a JVM that is never tuned what they are missing. */
     String untunedNote() {
-        return "this Java gets no tuning flags or start-up caches; the programs start faster with OpenJDK "
-                + line("version");
+        return "this Java gets no tuning flags or start-up caches; the programs start faster with OpenJDK";
     }
 }

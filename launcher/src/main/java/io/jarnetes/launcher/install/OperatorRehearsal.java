@@ -24,7 +24,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What an operator's test begins with: a CRD with CEL rules, server-side apply, and admission
- * webhooks. The caches of {@code up} and of kube-apiserver are both trained on it.
+ * webhooks. The caches of {@code up} and of kube-apiserver are both trained on it. In {@code up},
+ * the first CEL rule and apply then take a fifth of the CPU time. Its cache is 8 MB larger, and it
+ * needs 8 MiB more memory.
  */
 @SuppressWarnings("InlineFormatString") // too long for a method
 final class OperatorRehearsal {

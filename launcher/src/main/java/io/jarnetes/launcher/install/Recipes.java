@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What each start-up cache is trained on. Relative paths are in the folder of the jobs. */
+/**
+ * What each start-up cache is trained on. Relative paths are in the folder of the jobs. Programs
+ * have separate caches because every cached class costs 10 µs at the start, even if it is unused.
+ */
 final class Recipes {
 
     /** All caches. That of {@code up} comes first, because it stands in for the others. */

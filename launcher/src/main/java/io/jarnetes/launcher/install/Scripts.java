@@ -57,7 +57,8 @@ final class Scripts {
 
     /**
      * java.exe can't open a jar whose path the code page lacks, so it gets the short name. cmd
-     * can't search the user's options safely, so any of them switch the tuning off.
+     * can't search the user's options safely, so any of them switch the tuning off. Another version
+     * of Java than the measured one gets the flags that its {@link Trial} has recorded.
      */
     private static final String CMD =
             """
@@ -67,28 +68,47 @@ final class Scripts {
             set "JARNETES_LIB=%~sdp0{lib}"
             {home}\
             set JARNETES_VERSION=unknown
-            if exist "%JARNETES_JVM%\\release" for /f "usebackq tokens=1,2 delims==" %%A in ("%JARNETES_JVM%\\release") do if "%%A"=="JAVA_VERSION" set "JARNETES_VERSION=%%~B"
+            set JARNETES_VENDOR=
+            set JARNETES_BUILD=
+            if exist "%JARNETES_JVM%\\release" for /f "usebackq tokens=1,2 delims==" %%A in ("%JARNETES_JVM%\\release") do (
+              if "%%A"=="JAVA_VERSION" set "JARNETES_VERSION=%%~B"
+              if "%%A"=="IMPLEMENTOR" set "JARNETES_VENDOR=%%~B"
+              if "%%A"=="JAVA_RUNTIME_VERSION" set "JARNETES_BUILD=%%~B"
+            )
             for %%V in ({variables}) do if defined %%V set JARNETES_VERSION=unknown
             set "JARNETES_JVM=%JARNETES_JVM%\\bin\\java.exe"
             if not exist "%JARNETES_JVM%" set JARNETES_VERSION=unknown
             if not exist "%JARNETES_JVM%" set "JARNETES_JVM=%JAVA_HOME%\\bin\\java.exe"
             if not exist "%JARNETES_JVM%" set "JARNETES_JVM=java"
-            set JARNETES_FLAGS=
-            if not "%JARNETES_VERSION:~0,2%"=="{version}" goto run
             set "JARNETES_WORD=_{word}"
             {rules}\
-            if not exist "%JARNETES_CACHE%" set "JARNETES_CACHE=%JARNETES_LIB%\\jarnetes.aot"
-            if exist "%JARNETES_CACHE%" set JARNETES_FLAGS=%JARNETES_FLAGS% "-XX:AOTCache=%JARNETES_CACHE%" {with_cache}
+            set "JARNETES_WITH_CACHE={with_cache}"
+            set "JARNETES_STEM=%JARNETES_LIB%\\jarnetes"
+            if "%JARNETES_VERSION:~0,2%"=="{version}" goto cache
+            set "JARNETES_STEM=%JARNETES_STEM%-jdk%JARNETES_VERSION:~0,2%"
+            set JARNETES_FLAGS=
+            if not exist "%JARNETES_STEM%.flags" goto run
+            for /f "usebackq tokens=1,* delims==" %%A in ("%JARNETES_STEM%.flags") do (
+              if "%%A"=="jvm" set "JARNETES_TRIED=%%B"
+              if "%%A"=="with_cache" set "JARNETES_WITH_CACHE=%%B"
+              if "%%A"=="%JARNETES_LIST%" set "JARNETES_FLAGS=%%B"
+            )
+            if "%JARNETES_TRIED%"=="%JARNETES_VENDOR%/%JARNETES_VERSION%/%JARNETES_BUILD%" goto cache
+            set JARNETES_FLAGS=
+            goto run
+            :cache
+            if not exist "%JARNETES_STEM%%JARNETES_CACHE%" set JARNETES_CACHE=.aot
+            if exist "%JARNETES_STEM%%JARNETES_CACHE%" set JARNETES_FLAGS=%JARNETES_FLAGS% "-XX:AOTCache=%JARNETES_STEM%%JARNETES_CACHE%" %JARNETES_WITH_CACHE%
             :run
             "%JARNETES_JVM%" %JARNETES_FLAGS% {installed} -jar "%JARNETES_LIB%\\jarnetes.jar" {command}%*
             """;
 
     private final JvmFlags flags = new JvmFlags();
-    private final Path javaHome;
+    private final Jvm jvm;
     private final PrintStream out;
 
     Scripts(Path javaHome, PrintStream out) throws IOException {
-        this.javaHome = javaHome;
+        this.jvm = Jvm.at(javaHome);
         this.out = out;
     }
 
@@ -143,7 +163,7 @@ final class Scripts {
                         .formatted(
                                 MARK,
                                 Shell.quoted(installation.jar().toString()),
-                                Shell.quoted(javaHome.toString()),
+                                Shell.quoted(jvm.home().toString()),
                                 INSTALLED,
                                 functions());
         write(
@@ -164,7 +184,7 @@ final class Scripts {
                     true);
         }
         out.println("installed in " + dir + ": " + String.join(" ", PROGRAMS));
-        if (!flags.fit(javaHome)) {
+        if (jvm.tuning() == Jvm.Tuning.NEVER) {
             out.println(flags.untunedNote());
         }
     }
@@ -208,13 +228,14 @@ final class Scripts {
 
     private String cmd(Installation installation, String program) {
         boolean named = !program.equals("jarnetes");
-        Map<String, String> home = Map.of("JARNETES_JVM", javaHome.toString());
+        Map<String, String> home = Map.of("JARNETES_JVM", jvm.home().toString());
+        String measured = jvm.tuning() == Jvm.Tuning.NEVER ? "none" : flags.line("version");
         return CMD.replace("{mark}", MARK)
                 .replace("{lib}", Installation.LIB + "\\" + installation.home().getFileName())
                 .replace("{variables}", String.join(" ", Detached.OPTION_VARIABLES))
-                .replace("{version}", flags.fit(javaHome) ? flags.line("version") : "none")
+                .replace("{version}", measured)
                 .replace("{word}", named ? program : "%~1")
-                .replace("{rules}", cmdRules(new Caches(installation.jar())))
+                .replace("{rules}", cmdRules())
                 .replace("{with_cache}", flags.line("with_cache"))
                 .replace("{installed}", INSTALLED)
                 .replace("{command}", named ? program + " " : "")
@@ -222,16 +243,17 @@ final class Scripts {
                 .replaceAll("\r?\n", "\r\n");
     }
 
-    private String cmdRules(Caches caches) {
+    private String cmdRules() {
         StringBuilder lines = new StringBuilder();
         for (JvmFlags.Rule rule : flags.rules().reversed()) {
             String word = "_" + rule.command();
             String part = rule.isPrefix() ? ":~0," + word.length() : "";
             String set = "if \"%JARNETES_WORD" + part + "%\"==\"" + word + "\" set \"JARNETES_";
             // cmd can't search the arguments for TLS either, so etcdctl always gets that cache.
-            Path cache = caches.file(rule.list().replace("etcdctl", "etcdctl-tls"));
+            String cache = Caches.ending(rule.list().replace("etcdctl", "etcdctl-tls"));
             lines.append(set + "FLAGS=" + flags.line(rule.list()) + "\"\n");
-            lines.append(set + "CACHE=%JARNETES_LIB%\\" + cache.getFileName() + "\"\n");
+            lines.append(set + "LIST=" + rule.list() + "\"\n");
+            lines.append(set + "CACHE=" + cache + "\"\n");
         }
         return lines.toString();
     }

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Creates the missing start-up caches of a jar. One training runs at a time: it holds a lock, which
- * the system releases however the process ends.
+ * Creates the missing start-up caches of a jar, after a {@link Trial} if the JVM needs one. One
+ * training runs at a time: it holds a lock, which the system releases however the process ends.
  *
  * @param loadGenerators the benchmarks' jar, which may be missing
  */
@@ -40,9 +40,10 @@ record Training(Caches caches, String loadGenerators) {
                         .map(list -> Recipes.ALL.contains(list) ? list : "up")
                         .map(list -> hasLoad || !Recipes.UNDER_LOAD.contains(list) ? list : "up")
                         .toList();
+        boolean untried = new Trial(caches).isDue();
         return Recipes.ALL.stream()
-                .filter(cache ->
-                        wanted.contains(cache.replace("-tls", "")) && !caches.isCurrent(cache))
+                .filter(cache -> wanted.contains(cache.replace("-tls", "")))
+                .filter(cache -> untried || !caches.isCurrent(cache))
                 .toList();
     }
 
@@ -61,13 +62,13 @@ record Training(Caches caches, String loadGenerators) {
         }
     }
 
-    /** Has the output of the last cache's JVMs, and the cause of a failure. */
+    /** Has the output of the last step's JVMs, and the cause of a failure. */
     Path log() {
         return caches.beside("-training.log");
     }
 
     private Path failure() {
-        return caches.beside("-training.failed");
+        return caches.ofJvm("-training.failed");
     }
 
     private FileChannel openLock() throws IOException {
@@ -103,12 +104,17 @@ record Training(Caches caches, String loadGenerators) {
             missing(List.of());
             String mark = caches.mark();
             try {
+                Trial trial = new Trial(caches);
+                if (trial.isDue()) {
+                    progress.println("jarnetes: trying our flags on this Java");
+                    perform(settings, trial::tryFlags);
+                }
                 for (String cache : missing(commands)) {
                     progress.println(
                             "jarnetes: training "
                                     + caches.file(cache).getFileName()
                                     + ", once for this build");
-                    train(cache, mark, settings);
+                    perform(settings, jobs -> train(jobs, cache, trial, mark));
                 }
                 Files.deleteIfExists(failure());
             } catch (IOException e) {
@@ -124,7 +130,19 @@ record Training(Caches caches, String loadGenerators) {
         }
     }
 
-    private void train(String cache, String mark, Jobs.Settings settings)
+    private void train(Jobs jobs, String cache, Trial trial, String mark)
+            throws IOException, InterruptedException {
+        Path trained = new Recipes(jobs, caches.jar(), loadGenerators, cache).train();
+        trial.tryCache(jobs, cache, trained);
+        caches.keep(cache, trained, mark);
+    }
+
+    private interface Step {
+        void run(Jobs jobs) throws IOException, InterruptedException;
+    }
+
+    /** Gives a step a new folder and an empty log. */
+    private void perform(Jobs.Settings settings, Step step)
             throws IOException, InterruptedException {
         Path all = caches.beside("-training");
         for (int attempt = 1; ; attempt++) {
@@ -132,8 +150,7 @@ record Training(Caches caches, String loadGenerators) {
             Path work = Files.createTempDirectory(Files.createDirectories(all), "");
             Jobs jobs = new Jobs(settings, work, Files.writeString(log(), ""));
             try (jobs) {
-                Path trained = new Recipes(jobs, caches.jar(), loadGenerators, cache).train();
-                caches.keep(cache, trained, mark);
+                step.run(jobs);
                 return;
             } catch (IOException e) {
                 if (attempt == ATTEMPTS || !jobs.hasLogged("already in use")) {

@@ -40,20 +40,33 @@ public final class TrainingProcess {
         START
     }
 
-    private final Path javaHome = Path.of(System.getProperty("java.home"));
-    private final String java = javaHome.resolve("bin/java").toString();
+    private final String loadGenerators = System.getProperty(LOAD_GENERATORS, "");
+    private final Jvm jvm = Jvm.at(javaHome(loadGenerators));
     private final JvmFlags flags = new JvmFlags();
     private final Training training =
             new Training(
-                    new Caches(Path.of(System.getProperty("java.class.path")).toAbsolutePath()),
-                    System.getProperty(LOAD_GENERATORS, ""));
+                    new Caches(
+                            Path.of(System.getProperty("java.class.path")).toAbsolutePath(), jvm),
+                    loadGenerators);
 
     private TrainingProcess() throws IOException {}
+
+    /**
+     * A checkout's scripts start the Java of {@code JAVA_HOME}. That may be a wrapper around the
+     * JVM of this process, and the trial must go through it too.
+     */
+    private static Path javaHome(String loadGenerators) {
+        String named = loadGenerators.isEmpty() ? null : System.getenv("JAVA_HOME");
+        return Path.of(named == null ? System.getProperty("java.home") : named);
+    }
 
     public static void main(String[] args) throws IOException, InterruptedException {
         TrainingProcess process = new TrainingProcess();
         try {
             process.run(Mode.valueOf(args[0]), List.of(args).subList(1, args.length));
+        } catch (Trial.RefusedException e) {
+            // An installation or a package is complete without tuning.
+            System.err.println("jarnetes: " + e.getMessage());
         } catch (IOException | UserException e) {
             System.err.println("jarnetes: the training has failed: " + Sentence.of(e));
             System.exit(1);
@@ -105,15 +118,18 @@ public final class TrainingProcess {
     /** Returns null if there is nothing to do. */
     private @Nullable Process start(Mode mode, List<String> commands) throws IOException {
         // Many short starts must not leave as many trainings waiting for their turn.
-        if (!flags.fit(javaHome)
+        if (jvm.tuning() == Jvm.Tuning.NEVER
                 || training.missing(commands).isEmpty()
                 || (training.isRunning() && mode == Mode.BACKGROUND && !commands.isEmpty())) {
             return null;
         }
         Path jar = training.caches().jar();
-        List<String> command = new ArrayList<>(List.of(java, "--enable-native-access=ALL-UNNAMED"));
-        command.addAll(flags.get("cli"));
-        command.add("-D" + LOAD_GENERATORS + "=" + training.loadGenerators());
+        List<String> command =
+                new ArrayList<>(List.of(jvm.program(), "--enable-native-access=ALL-UNNAMED"));
+        if (jvm.tuning() == Jvm.Tuning.ALWAYS) {
+            command.addAll(flags.get("cli"));
+        }
+        command.add("-D" + LOAD_GENERATORS + "=" + loadGenerators);
         command.addAll(List.of("-cp", jar.toString(), getClass().getName(), mode.name()));
         command.addAll(commands);
         return Jobs.builder(command)
@@ -130,7 +146,7 @@ public final class TrainingProcess {
                         "jarnetes: training the start-up caches in the background, for a few minutes;"
                                 + " until then the programs start more slowly");
             }
-        } else if (flags.fit(javaHome)) {
+        } else if (jvm.tuning() != Jvm.Tuning.NEVER) {
             train(mode, commands, patience);
         } else {
             System.err.println("jarnetes: " + flags.untunedNote());
@@ -151,12 +167,12 @@ public final class TrainingProcess {
             if (mode == Mode.BESIDE_SERVER) {
                 whenInputEnds(stopAndWait);
             }
-            List<String> jvm =
+            List<String> java =
                     mode == Mode.FOREGROUND
-                            ? List.of(java)
-                            : Platform.current().withLowPriority(List.of(java));
+                            ? List.of(jvm.program())
+                            : Platform.current().withLowPriority(List.of(jvm.program()));
             boolean forServer = mode != Mode.FOREGROUND && !commands.isEmpty();
-            training.run(commands, forServer, new Jobs.Settings(jvm, patience, stop), System.err);
+            training.run(commands, forServer, new Jobs.Settings(java, patience, stop), System.err);
         } catch (IOException e) {
             // In the build of an image, nobody could read the log afterwards.
             if (!stop.isDone() && Files.exists(training.log())) {

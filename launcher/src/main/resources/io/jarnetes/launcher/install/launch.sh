@@ -3,11 +3,19 @@
 # millisecond, so it uses the shell's own commands wherever it can.
 # shellcheck shell=dash disable=SC2154
 
-# Whether this JVM takes our flags. JvmFlags.java decides in the same way.
-is_tuned() {
-  local line word release=''
+# Whether this JVM may get our flags, at once or after a trial. Sets jvm_feature and jvm_identity as
+# in Jvm.java, and jvm_stem to how the names of this JVM's files beside the jar begin.
+is_tunable() {
+  local line word release='' vendor='' version='' build=''
   [ -r "$java_home/release" ] || return 1
-  while read -r line || [ -n "$line" ]; do release="$release $line"; done < "$java_home/release"
+  while read -r line || [ -n "$line" ]; do
+    release="$release $line"
+    case $line in
+      IMPLEMENTOR=\"*) vendor=${line#*\"} ;;
+      JAVA_VERSION=\"*) version=${line#*\"} ;;
+      JAVA_RUNTIME_VERSION=\"*) build=${line#*\"} ;;
+    esac
+  done < "$java_home/release"
   for word in $jvm_foreign; do
     case $release in *$word*) return 1 ;; esac
   done
@@ -15,7 +23,23 @@ is_tuned() {
   for word in $jvm_conflicts ' @'; do
     case " ${JAVA_TOOL_OPTIONS-} ${JDK_JAVA_OPTIONS-} ${_JAVA_OPTIONS-}" in *$word*) return 1 ;; esac
   done
-  case $release in *" JAVA_VERSION=\"$jvm_version"[!0-9]*) ;; *) return 1 ;; esac
+  jvm_feature=${version%%[!0-9]*} jvm_identity=${vendor%\"*}/${version%\"*}/${build%\"*} jvm_stem=${jar%.jar}
+  [ "$jvm_feature" = "$jvm_version" ] || jvm_stem=$jvm_stem-jdk$jvm_feature
+  [ -n "$jvm_feature" ]
+}
+
+# use_tried LIST: sets jvm_flags and jvm_with_cache to what has worked on this JVM (see Trial.java).
+use_tried() {
+  local name words
+  [ -r "$jvm_stem.flags" ] || return 1
+  while IFS='=' read -r name words; do
+    case $name in
+      jvm) [ "$words" = "$jvm_identity" ] || return 1 ;;
+      with_cache) jvm_with_cache=$words ;;
+      "$1") jvm_flags=$words && return ;;
+    esac
+  done < "$jvm_stem.flags"
+  return 1
 }
 
 # use_cache FILE: sets jvm_cache, if the file has the mark of the jar (see Caches.java).
@@ -43,19 +67,23 @@ flags_for() {
   local rule list
   set -f # the lists have stars
   jvm_flags='' jvm_cache=''
-  is_tuned || return 0
+  is_tunable || return 0
   for rule in $jvm_commands; do
     # shellcheck disable=SC2254 # it is a pattern
     case ${1-} in ${rule%=*}) break ;; esac
   done
   list=${rule#*=}
-  eval "jvm_flags=\$jvm_$list"
+  if [ "$jvm_feature" = "$jvm_version" ]; then
+    eval "jvm_flags=\$jvm_$list"
+  else
+    use_tried "$list" || return 0
+  fi
   # Every class in a cache costs time, and half of etcdctl's are for TLS and JSON.
   case "$* ${ETCDCTL_ENDPOINTS-} ${ETCDCTL_CACERT:+https:} ${ETCDCTL_WRITE_OUT-}" in
     etcdctl*https:* | etcdctl*--cacert* | etcdctl*json*) list=etcdctl-tls ;;
   esac
   # The cache of `up` has no suffix, and stands in for missing ones.
-  use_cache "${jar%.jar}-$list.aot" || use_cache "${jar%.jar}.aot" || return 0
+  use_cache "$jvm_stem-$list.aot" || use_cache "$jvm_stem.aot" || return 0
   jvm_flags="$jvm_flags $jvm_with_cache"
 }
 

@@ -18,6 +18,15 @@ final class FakeJava {
         return java;
     }
 
+    /** Writes the file {@code release} of a JVM with this version. */
+    static Jvm release(Path home, String version) throws IOException {
+        Files.writeString(
+                Files.createDirectories(home).resolve("release"),
+                "IMPLEMENTOR=\"Acme, Inc.\"\nJAVA_RUNTIME_VERSION=\"%s+7\"\nJAVA_VERSION=\"%1$s\"\n"
+                        .formatted(version));
+        return Jvm.at(home);
+    }
+
     /** A zip file's end has bytes that are special to shells. */
     static Path jar(Path file, String digest) throws IOException {
         String end = "\0\1\177\201\210\303\377*[\\'\"\n".repeat(12) + "sha256:" + digest;

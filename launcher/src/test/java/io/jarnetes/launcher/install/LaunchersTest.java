@@ -13,8 +13,10 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -73,9 +75,13 @@ class LaunchersTest {
         return installed.lines().toList();
     }
 
+    private Caches caches(Path of) throws IOException {
+        return new Caches(of, Jvm.at(jdk));
+    }
+
     /** Creates a cache of the jar, and returns the flag that names it. */
     private String cache(String name) throws IOException {
-        Caches caches = new Caches(jar);
+        Caches caches = caches(jar);
         caches.keep(name, Files.writeString(dir.resolve("trained"), "cache"), caches.mark());
         return "-XX:AOTCache=" + caches.file(name);
     }
@@ -99,7 +105,7 @@ class LaunchersTest {
         assertThat(arguments("", "etcdctl")).containsSequence(flags.get("etcdctl"));
         assertThat(arguments("", "--help")).containsSequence(flags.get("cli"));
         assertThat(flags.get("testing")).contains("-XX:+ExitOnOutOfMemoryError");
-        assertThat(flags.fit(jdk)).isTrue();
+        assertThat(Jvm.at(jdk).tuning()).isEqualTo(Jvm.Tuning.ALWAYS);
     }
 
     @ParameterizedTest
@@ -115,7 +121,50 @@ class LaunchersTest {
         cache("up");
         Files.writeString(jdk.resolve("release"), release);
         assertThat(arguments("", "up")).containsExactly("-jar", jar.toString(), "up");
-        assertThat(new JvmFlags().fit(jdk)).isFalse();
+        assertThat(Jvm.at(jdk).tuning()).isNotEqualTo(Jvm.Tuning.ALWAYS);
+    }
+
+    private void passATrial() throws Exception {
+        List<String> java = List.of(FakeJava.program(dir, "echo jarnetes").toString());
+        Jobs.Settings settings =
+                new Jobs.Settings(java, Duration.ofMinutes(5), new CompletableFuture<>());
+        try (Jobs jobs = new Jobs(settings, dir, Files.writeString(dir.resolve("log"), ""))) {
+            new Trial(caches(jar)).tryFlags(jobs);
+        }
+    }
+
+    @Test
+    void aNewerJvmIsTunedFromItsTrialUntilItsUpdate() throws Exception {
+        String of25 = cache("up");
+        FakeJava.release(jdk, "27.0.1");
+        passATrial();
+        JvmFlags flags = new JvmFlags();
+        for (String word : List.of("up", "etcd", "kube-apiserver", "etcdctl", "status", "pki")) {
+            assertThat(arguments("", word))
+                    .containsSequence(flags.forTrial(flags.listFor(word)))
+                    .contains("-XX:+UseSerialGC")
+                    .noneMatch(flag -> flag.matches(".*(AOTCache|Ignore|CICompilerCount).*"));
+        }
+        String of27 = cache("up");
+        assertThat(arguments("", "etcd")).contains(of27).containsSequence(flags.get("with_cache"));
+        assertThat(arguments("JAVA_TOOL_OPTIONS=-XX:+UseG1GC", "up")).hasSize(3);
+        FakeJava.release(jdk, "27.0.2");
+        assertThat(arguments("", "up")).containsExactly("-jar", jar.toString(), "up");
+        FakeJava.release(jdk, "25");
+        assertThat(arguments("", "up")).contains(of25);
+    }
+
+    /** A checkout's launchers read the sources, whose flags may be newer than the trial. */
+    @Test
+    void aNewerJvmGetsNoFlagThatWasntTriedOnIt() throws IOException {
+        String identity = FakeJava.release(jdk, "27").identity();
+        Files.writeString(
+                caches(jar).ofJvm(".flags"),
+                "jvm=" + identity + "\nwith_cache=-Dcached\nup=-Da=1 -Db\n");
+        String cache = cache("up");
+        assertThat(arguments("", "up"))
+                .containsExactly("-Da=1", "-Db", "-Dcached", cache, "-jar", jar.toString(), "up");
+        assertThat(arguments("", "etcd")).containsExactly("-jar", jar.toString(), "etcd");
     }
 
     @ParameterizedTest
@@ -149,7 +198,7 @@ class LaunchersTest {
         assertThat(arguments("", "etcd")).noneMatch(word -> word.startsWith("-XX:AOTCache"));
         String shared = cache("up");
         assertThat(arguments("", "etcd")).contains(shared, "-XX:-AOTAdapterCaching");
-        Files.writeString(new Caches(jar).file("etcd"), "of another jar");
+        Files.writeString(caches(jar).file("etcd"), "of another jar");
         assertThat(arguments("", "etcd")).contains(shared);
         String own = cache("etcd");
         assertThat(arguments("", "etcd")).contains(own);
@@ -207,8 +256,8 @@ class LaunchersTest {
     @Test
     void aNewJarNeverGetsTheOldCache() throws Exception {
         cache("up");
-        assertThat(new Caches(install("one", UserShell.SH)).isCurrent("up")).isTrue();
-        assertThat(new Caches(install("two", UserShell.SH)).file("up")).doesNotExist();
+        assertThat(caches(install("one", UserShell.SH)).isCurrent("up")).isTrue();
+        assertThat(caches(install("two", UserShell.SH)).file("up")).doesNotExist();
         assertThat(jar.getParent()).doesNotExist();
     }
 

@@ -37,9 +37,8 @@ class TrainingTest {
 
     @BeforeEach
     void createAJar() throws IOException {
-        training =
-                new Training(
-                        new Caches(FakeJava.jar(dir.resolve("j.jar"), "one")), dir + "/bench.jar");
+        Path jar = FakeJava.jar(dir.resolve("j.jar"), "one");
+        training = new Training(new Caches(jar, FakeJava.release(dir, "25")), dir + "/bench.jar");
     }
 
     /** The script runs two folders below the jar. */

@@ -9,6 +9,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
@@ -33,16 +37,30 @@ record ServerRuntime(Path java, Path jar) {
     List<String> command() {
         List<String> words = new ArrayList<>();
         words.add(java.toString());
-        Map<String, List<String>> lists = readFlags();
-        if (isTuned(lists)) {
-            words.addAll(lists.getOrDefault("testing", List.of()));
-            Path cache = Path.of(jar.toString().replaceFirst("(\\.jar)?$", ".aot"));
-            if (prepare(cache)) {
-                words.add("-XX:AOTCache=" + cache);
-                words.addAll(lists.getOrDefault("with_cache", List.of()));
-            }
-        }
+        words.addAll(tuning());
         words.addAll(List.of("-jar", jar.toString()));
+        return words;
+    }
+
+    /** The flags and the cache for this JVM, chosen as the launcher's {@code Jvm} describes. */
+    private List<String> tuning() {
+        Map<String, List<String>> lists = readFlags();
+        String release = readIfPossible(java.resolveSibling("../release").normalize());
+        if (lists.getOrDefault("foreign", List.of()).stream().anyMatch(release::contains)) {
+            return List.of();
+        }
+        String stem = jar.toString().replaceFirst("\\.jar$", "");
+        String feature = value(release, "JAVA_VERSION").replaceFirst("\\D.*", "");
+        if (!lists.getOrDefault("version", List.of()).contains(feature)) {
+            stem += "-jdk" + feature;
+            lists = readTriedFlags(Path.of(stem + ".flags"), release);
+        }
+        List<String> words = new ArrayList<>(lists.getOrDefault("testing", List.of()));
+        Path cache = Path.of(stem + ".aot");
+        if (!words.isEmpty() && prepare(cache)) {
+            words.add("-XX:AOTCache=" + cache);
+            words.addAll(lists.getOrDefault("with_cache", List.of()));
+        }
         return words;
     }
 
@@ -93,16 +111,33 @@ record ServerRuntime(Path java, Path jar) {
         return lists;
     }
 
-    /** Whether the flags were measured on this kind of JVM. Any other one may refuse them. */
-    private boolean isTuned(Map<String, List<String>> lists) {
+    /** The lists that the launcher's {@code Trial} has recorded, if it has tried this very JVM. */
+    private static Map<String, List<String>> readTriedFlags(Path file, String release) {
+        String identity =
+                Stream.of("IMPLEMENTOR", "JAVA_VERSION", "JAVA_RUNTIME_VERSION")
+                        .map(key -> value(release, key))
+                        .collect(Collectors.joining("/"));
+        String text = readIfPossible(file);
+        Map<String, List<String>> lists = new HashMap<>();
+        if (text.startsWith("jvm=" + identity + "\n")) {
+            text.lines()
+                    .map(line -> List.of(line.replaceFirst("=", " ").split(" ", -1)))
+                    .forEach(words -> lists.put(words.get(0), words.subList(1, words.size())));
+        }
+        return lists;
+    }
+
+    private static String value(String release, String key) {
+        Matcher line = Pattern.compile("(?m)^" + key + "=\"(.*)\"").matcher(release);
+        return line.find() ? line.group(1) : "";
+    }
+
+    private static String readIfPossible(Path file) {
         try {
-            String release = Files.readString(java.resolveSibling("../release").normalize());
-            return lists.getOrDefault("version", List.of()).stream()
-                            .anyMatch(version -> release.contains("JAVA_VERSION=\"" + version))
-                    && lists.getOrDefault("foreign", List.of()).stream()
-                            .noneMatch(release::contains);
+            return Files.readString(file, StandardCharsets.ISO_8859_1);
         } catch (IOException e) {
-            return false;
+            // The JVM gets no flags, which only makes the start slower.
+            return "";
         }
     }
 

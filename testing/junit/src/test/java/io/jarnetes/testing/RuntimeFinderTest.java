@@ -171,6 +171,22 @@ class RuntimeFinderTest {
     }
 
     @Test
+    void aNewerJvmGetsTheFlagsThatWereTriedOnItAndItsOwnCache() throws IOException {
+        String end = "x".repeat(120) + "sha256:1";
+        ServerRuntime runtime = runtimeWithFlags("27.0.1", end);
+        Files.writeString(root.resolve("jarnetes.aot"), "date=000000000030" + end);
+        Files.writeString(
+                root.resolve("jarnetes-jdk27.flags"),
+                "jvm=/27.0.1/\nwith_cache=-Dcached\nup=-Dup\ntesting=-Da=1 -Db\n");
+        String java = runtime.java().toString();
+        String jar = runtime.jar().toString();
+        assertThat(runtime.command()).containsExactly(java, "-Da=1", "-Db", "-jar", jar);
+        Path cache = Files.copy(root.resolve("jarnetes.aot"), root.resolve("jarnetes-jdk27.aot"));
+        assertThat(runtime.command()).containsSequence("-XX:AOTCache=" + cache, "-Dcached");
+        assertThat(runtimeWithFlags("27.0.2", end).command()).containsExactly(java, "-jar", jar);
+    }
+
+    @Test
     void aStartUpCacheIsUsedOnlyWithItsJarWhateverTheDates() throws IOException {
         String end = "x".repeat(120) + "sha256:";
         ServerRuntime runtime = runtimeWithFlags("25", end + "1");

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("scripts")
 @LongTest
 @EnabledOnOs(OS.LINUX)
-@EnabledOnJre(value = JRE.JAVA_25, disabledReason = "other JVMs get no caches")
+@EnabledOnJre(value = JRE.JAVA_25, disabledReason = "the script would fail the trial of other JVMs")
 class BackgroundTrainingTest {
 
     private static final String RUN = Checkout.path("hack/run").toString();

@@ -103,6 +103,40 @@ class WineTest {
                 .contains("etcdctl version: 3.");
     }
 
+    /** Without its first line, a batch file shows the command with which it starts Java. */
+    @Test
+    void aNewerJavaGetsOnlyTheFlagsOfItsTrial() {
+        laptop.ok(
+                """
+                cp -r /wine/java jdk
+                %s jdk/bin/java.exe -jar /bundle/jarnetes.jar launchers tried
+                sed -i 1d tried/etcdctl.cmd
+                cd tried/jarnetes-lib/*
+                printf '%%s\\n' 'jvm=Acme, Inc./27.0.1/27.0.1+7' with_cache=-Dcached \\
+                  'etcdctl=-Da=1 -Db' up=-Dup > jarnetes-jdk27.flags
+                touch jarnetes.aot jarnetes-jdk27.aot
+                """
+                        .formatted(WINE));
+        assertThat(javaOfEtcdctl("25.0.2")).contains("-XX:+UseSerialGC", "\\jarnetes.aot\" -XX:");
+        assertThat(javaOfEtcdctl("27.0.1"))
+                .contains(" -Da=1 -Db ", "\\jarnetes-jdk27.aot\" -Dcached ")
+                .doesNotContain("-XX:+UseSerialGC");
+        assertThat(javaOfEtcdctl("27.0.2")).doesNotContain("-XX:", "-Da=1");
+        assertThat(javaOfEtcdctl("28")).doesNotContain("-XX:", "-Da=1");
+    }
+
+    private static String javaOfEtcdctl(String version) {
+        return laptop.ok(
+                """
+                printf '%%s\\r\\n' 'IMPLEMENTOR="Acme, Inc."' 'JAVA_RUNTIME_VERSION="%1$s+7"' \\
+                  'JAVA_VERSION="%1$s"' > jdk/release
+                %2$s cmd /c 'tried\\etcdctl' version > shown
+                grep -q 'etcdctl version: 3' shown
+                grep -e ' -jar ' shown
+                """
+                        .formatted(version, WINE));
+    }
+
     @Test
     void aCommandGetsItsWordsAsTyped() {
         String word = "{.data}{\" \"}{\"\\n\"}\\";
