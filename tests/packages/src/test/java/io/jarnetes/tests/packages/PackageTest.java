@@ -47,6 +47,22 @@ class PackageTest {
         assertThat(Files.readString(dir.resolve("up.log")))
                 .startsWith("waiting for etcd\n")
                 .endsWith("stopping\n");
+        followTheReadme(tools, folder);
+    }
+
+    private static void followTheReadme(Tools tools, Path folder) throws IOException {
+        Path readme = folder.resolve("README.md");
+        // The archive has no other pages to link to.
+        assertThat(readme).content().doesNotContain("](");
+        String commands =
+                String.join("", UserProjects.blocks(readme.toString(), "sh"))
+                        .replace(" --detach", " --detach --ephemeral-ports");
+        try {
+            assertThat(tools.ok("set -e; cd '" + folder + "'\n" + commands))
+                    .contains("node-1 ", ", started, etcd-3, ", "stopped the control plane");
+        } finally {
+            tools.run("cd '" + folder + "' && bin/jarnetes stop");
+        }
     }
 
     @Test
