@@ -36,7 +36,6 @@ class GuideCoverageTest {
     static final Map<String, Path> TESTED_ELSEWHERE =
             Map.of(
                     "hack/run", test("packages", "BackgroundTrainingTest"),
-                    "hack/test", test("packages", "TestRunTest"),
                     "hack/package jarnetes.tar.gz", test("packages", "PackageTest"),
                     "hack/package --debian jarnetes.deb", test("packages", "PackageTest"),
                     "docker compose up", test("compose", "FirstStartTest"),
