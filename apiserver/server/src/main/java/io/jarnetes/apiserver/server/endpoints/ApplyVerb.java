@@ -56,7 +56,13 @@ final class ApplyVerb {
         ApplyConfig config = ApplyConfig.read(call.request().body());
         GroupVersionKind kind = call.definition().gvk();
         check(config.object(), kind);
-        ObjectNode object = merged(call, context, config.object(), current, force);
+        // The copy is for ifUnchanged, because a conversion changes its argument.
+        boolean builtInOfOtherVersion = !call.versions().same() && !call.definition().custom();
+        ObjectNode stored = current != null && builtInOfOtherVersion ? current.deepCopy() : null;
+        ObjectNode live =
+                current == null ? blank(kind) : codec.canonical(call.versions().toAsked(current));
+        ObjectNode merged = merged(call, context, config.object(), live, force);
+        ObjectNode object = decoded(call, config.object(), merged);
         report(config, context);
         if (current == null) {
             String uid = Meta.uid(object);
@@ -70,7 +76,12 @@ final class ApplyVerb {
             }
         }
         Identity.check(call, object);
-        return call.versions().toHub(object);
+        if (stored == null) {
+            return call.versions().toHub(object);
+        }
+        return ServerSideApply.ifUnchanged(
+                        stored, live, merged, config.object(), context.fieldManager())
+                .orElseGet(() -> call.versions().toHub(object));
     }
 
     private static void check(ObjectNode config, GroupVersionKind expected) {
@@ -99,21 +110,20 @@ final class ApplyVerb {
             ResourceCall call,
             RequestContext context,
             ObjectNode config,
-            @Nullable ObjectNode current,
+            ObjectNode live,
             boolean force) {
-        GroupVersionKind kind = call.definition().gvk();
-        ObjectNode live =
-                current == null ? blank(kind) : codec.canonical(call.versions().toAsked(current));
         String now = clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
-        ObjectNode merged =
-                merger.apply(
-                        live,
-                        blank(kind),
-                        config,
-                        context.fieldManager(),
-                        call.info().subresource(),
-                        force,
-                        now);
+        return merger.apply(
+                live,
+                blank(call.definition().gvk()),
+                config,
+                context.fieldManager(),
+                call.info().subresource(),
+                force,
+                now);
+    }
+
+    private ObjectNode decoded(ResourceCall call, ObjectNode config, ObjectNode merged) {
         try {
             return merger.decode(merged);
         } catch (DecodeException e) {

@@ -40,7 +40,7 @@ public final class Versions {
     }
 
     /** Whether the requested version is the one in the cache. */
-    boolean same() {
+    public boolean same() {
         return hub.equals(asked);
     }
 

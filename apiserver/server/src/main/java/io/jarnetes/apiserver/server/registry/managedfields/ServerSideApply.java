@@ -8,6 +8,7 @@ import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
@@ -93,6 +94,31 @@ public final class ServerSideApply {
         ManagedEntry.write(after, entries);
         LastApplied.renew(after, config, manager);
         return after;
+    }
+
+    /**
+     * The stored object with the managers of an apply, if that has changed no field. Such an object
+     * isn't converted back from the configuration's version, because that may change it: a round
+     * trip through autoscaling/v1 moves the CPU metric to the end.
+     *
+     * @param live the stored object in the configuration's version
+     * @param applied the result of {@link #apply}
+     */
+    public static Optional<ObjectNode> ifUnchanged(
+            ObjectNode stored,
+            ObjectNode live,
+            ObjectNode applied,
+            ObjectNode config,
+            String manager) {
+        ObjectNode before = ManagedEntry.without(live).deepCopy();
+        LastApplied.renew(before, config, manager);
+        if (!Trees.same(before, ManagedEntry.without(applied))) {
+            return Optional.empty();
+        }
+        ObjectNode kept = stored.deepCopy();
+        ManagedEntry.write(kept, ManagedEntry.read(applied));
+        LastApplied.renew(kept, config, manager);
+        return Optional.of(kept);
     }
 
     /**
