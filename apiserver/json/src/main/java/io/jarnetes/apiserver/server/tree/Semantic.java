@@ -105,7 +105,8 @@ public final class Semantic {
                     ? isAbsent(one) || items(field, one, other)
                     : isZero(field, isAbsent(one) ? other : one);
         }
-        if (one.size() != other.size()) {
+        if (one.size() != other.size()
+                || (field.presence() == Presence.POINTER && isAbsent(one) != isAbsent(other))) {
             return false;
         }
         for (int i = 0; one.isArray() && i < one.size(); i++) {

@@ -88,7 +88,10 @@ final class Converter {
             // Protobuf cannot tell an empty list from none, so Go reads back null; but a List's
             // items are filled in by the server itself.
             boolean ofList = field.name().equals("items") && field.presence() == Presence.ALWAYS;
-            return value.isEmpty() && !ofList && !keepsEmpty;
+            return value.isEmpty()
+                    && !ofList
+                    && !keepsEmpty
+                    && field.presence() != Presence.POINTER;
         }
         return field.presence() == Presence.OMIT_ZERO
                 && switch (field.type()) {
