@@ -39,7 +39,7 @@ final class NewerJdkBench {
         String method =
                 """
                 A new `up` on %s, through `hack/run` and through the launchers of `hack/install`.
-                Both JDKs run the same jar, and each has trained its cache. `start` lasts until `up`
+                Both JDKs run the same jar, and each has had its training. `start` lasts until `up`
                 is ready, and memory is measured %d s later. Rounds: %d, in turn.
                 """
                         .formatted(version.lines().findFirst().orElse(""), settleSeconds, rounds);

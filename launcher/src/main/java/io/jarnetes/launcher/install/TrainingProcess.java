@@ -57,7 +57,7 @@ public final class TrainingProcess {
      */
     private static Path javaHome(String loadGenerators) {
         String named = loadGenerators.isEmpty() ? null : System.getenv("JAVA_HOME");
-        return Path.of(named == null ? System.getProperty("java.home") : named);
+        return Path.of(named == null ? System.getProperty("java.home") : named).toAbsolutePath();
     }
 
     public static void main(String[] args) throws IOException, InterruptedException {

@@ -12,8 +12,8 @@ import java.util.Map;
 
 /**
  * Tries our flags and caches on a JVM of another version than the one that they were measured on.
- * With them, {@code jarnetes version} must succeed and print exactly what it prints without them. A
- * mere warning fails the trial, because it would end up in the output of etcdctl.
+ * With them, {@code jarnetes version} must succeed, and print nothing that it doesn't print without
+ * them. A mere warning fails the trial, because it would end up in the output of etcdctl.
  *
  * <p>A success is recorded in a file beside the jar. Its first line is {@code jvm=} with the JVM's
  * identity, and each further one is {@code LIST=FLAGS}. The launchers and the library for Java
@@ -74,7 +74,7 @@ final class Trial {
         for (String cache : Recipes.ALL) {
             Files.deleteIfExists(caches.file(cache));
         }
-        String usual = version(jobs, List.of());
+        List<String> usual = version(jobs, List.of());
         for (Map.Entry<String, List<String>> list : lists.entrySet()) {
             // The flags for a cache only ever follow those of a command.
             List<String> options =
@@ -100,11 +100,12 @@ final class Trial {
         return options;
     }
 
-    private void expect(String usual, Jobs jobs, List<String> options, String what, String instead)
+    private void expect(
+            List<String> usual, Jobs jobs, List<String> options, String what, String instead)
             throws IOException, InterruptedException {
         String problem;
         try {
-            if (version(jobs, options).equals(usual)) {
+            if (isAsUsual(version(jobs, options), usual)) {
                 return;
             }
             problem = "prints a warning";
@@ -116,10 +117,20 @@ final class Trial {
                         .formatted(caches.jvm().home(), problem, what, instead));
     }
 
-    private String version(Jobs jobs, List<String> options)
+    /** The lines of HotSpot's log may be missing, because the flags for a cache hide them. */
+    private static boolean isAsUsual(List<String> lines, List<String> usual) {
+        return usual.containsAll(lines)
+                && usual.stream().allMatch(line -> line.startsWith("[") || lines.contains(line));
+    }
+
+    /** Returns the lines of the output, without the uptime with which HotSpot's log begins them. */
+    private List<String> version(Jobs jobs, List<String> options)
             throws IOException, InterruptedException {
         List<String> arguments = new ArrayList<>(options);
         arguments.addAll(List.of("-jar", caches.jar().toString(), "version"));
-        return jobs.output("jarnetes version", arguments);
+        return jobs.output("jarnetes version", arguments)
+                .lines()
+                .map(line -> line.replaceFirst("^\\[[0-9.,]+s]", ""))
+                .toList();
     }
 }

@@ -93,7 +93,9 @@ class TrialTest {
 
     @Test
     void aWarningThatIsntAboutOurFlagsIsNoObjection() throws Exception {
-        train("27", "echo 'warning: no processor groups' >&2\n" + WORKS);
+        // Like HotSpot's, this warning begins with a time that differs, and can be turned off.
+        String warning = "echo \"[0.$$s][warning][os] no processor groups\"";
+        train("27", "case $* in *-Xlog:disable*) ;; *) " + warning + " ;; esac\n" + WORKS);
         assertThat(dir.resolve("j-jdk27.flags")).exists();
     }
 

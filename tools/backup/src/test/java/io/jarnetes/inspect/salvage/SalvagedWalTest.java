@@ -138,7 +138,7 @@ class SalvagedWalTest {
      * database, both {@code won} and {@code late} are uncertain, and their revisions are estimates.
      */
     @Test
-    void theManualsExample() throws IOException {
+    void aWorkedExample() throws IOException {
         member.apply(put("b", "old"), put("a", "lost"));
         member.apply(when("b", 2, put("b", "won")), when("b", 2, put("b", "late")));
         member.apply(delete("a", ""));
