@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.install;
 
 import io.jarnetes.base.Invocation;
+import io.jarnetes.base.tls.p256.P256Provider;
 import io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram;
 import io.jarnetes.etcd.extras.EtcdctlV2;
 import io.jarnetes.launcher.Launcher;
@@ -55,6 +56,16 @@ final class EtcdctlRehearsal {
      */
     static void play(String endpoint, String certificates, PrintStream out, PrintStream err) {
         Map<String, String> env = variables(endpoint, certificates);
+        if (!certificates.isEmpty()) {
+            // `status` and `registry` use the provider, and take its classes from `up`'s cache.
+            P256Provider.install();
+            // With the members of `up`, a call has several endpoints.
+            run(
+                    List.of("get", "foo"),
+                    variables(endpoint + "," + endpoint, certificates),
+                    out,
+                    err);
+        }
         for (int i = 0; i < ROUNDS; i++) {
             COMMANDS.forEach(command -> run(command, env, out, err));
             if (!certificates.isEmpty()) {

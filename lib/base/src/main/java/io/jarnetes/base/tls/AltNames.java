@@ -24,6 +24,16 @@ public record AltNames(
 
     /** Empty lists where there are none, or where they can't be parsed. */
     public static AltNames of(X509Certificate certificate) {
+        AltNames names = withLongAddresses(certificate);
+        names.addresses.replaceAll(AltNames::shortest);
+        return names;
+    }
+
+    /**
+     * Like {@link #of}, with addresses in the JDK's notation. Shortening them initialises Netty,
+     * which would cost a call of etcdctl a tenth of its CPU time.
+     */
+    static AltNames withLongAddresses(X509Certificate certificate) {
         AltNames names =
                 new AltNames(
                         new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
@@ -39,7 +49,7 @@ public record AltNames(
                 case EMAIL -> names.emails.add(text);
                 case DNS -> names.dns.add(text);
                 case URI -> names.uris.add(text);
-                case IP -> names.addresses.add(shortest(text));
+                case IP -> names.addresses.add(text);
                 default -> {
                     // Directory names and other kinds, which Go ignores.
                 }

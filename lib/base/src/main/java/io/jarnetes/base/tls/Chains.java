@@ -58,10 +58,11 @@ final class Chains {
     private final List<X509Certificate> authorities;
     private final Clock clock;
 
-    /** Signatures that were verified before: peers present the same certificates each time. */
-    private final Map<Signed, Boolean> verified = new ConcurrentHashMap<>();
-
-    private record Signed(X509Certificate certificate, X509Certificate issuer) {}
+    /**
+     * Certificates with their issuers, whose signatures were verified before: peers present the
+     * same certificates each time.
+     */
+    private final Map<List<X509Certificate>, Boolean> verified = new ConcurrentHashMap<>();
 
     Chains(List<X509Certificate> authorities, Clock clock) {
         this.authorities = List.copyOf(authorities);
@@ -270,7 +271,7 @@ final class Chains {
             return "x509: invalid signature: parent certificate cannot sign this kind of"
                     + " certificate";
         }
-        Signed signed = new Signed(certificate, issuer);
+        List<X509Certificate> signed = List.of(certificate, issuer);
         if (verified.containsKey(signed)) {
             return null;
         }

@@ -1,6 +1,7 @@
 package io.jarnetes.base.tls;
 
 import io.jarnetes.base.tls.Chains.Purpose;
+import io.jarnetes.base.tls.p256.P256Provider;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -22,6 +23,7 @@ final class GoTrustManager extends X509ExtendedTrustManager {
      * @param hostNames whether a server's certificate must name the host that was dialled
      */
     GoTrustManager(List<X509Certificate> authorities, boolean hostNames) {
+        P256Provider.installIfAsked();
         this.chains = new Chains(authorities, Clock.systemUTC());
         this.hostNames = hostNames;
     }

@@ -1,6 +1,6 @@
 package io.jarnetes.base.tls;
 
-import io.netty.util.NetUtil;
+import io.jarnetes.text.GoIp;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
@@ -24,15 +24,15 @@ final class Hosts {
     private Hosts() {}
 
     static void verify(X509Certificate certificate, String host) throws CertificateException {
-        AltNames names = AltNames.of(certificate);
+        AltNames names = AltNames.withLongAddresses(certificate);
         String bare = host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
-        byte[] address = NetUtil.createByteArrayFromIpAddressString(bare);
+        byte[] address = GoIp.sloppy(withoutZone(bare));
         boolean named =
                 address == null
                         ? names.dns().stream().anyMatch(name -> matches(name, bare))
                         : names.addresses().stream().anyMatch(name -> same(name, address));
         if (!named) {
-            List<String> all = address == null ? names.dns() : names.addresses();
+            List<String> all = address == null ? names.dns() : AltNames.of(certificate).addresses();
             throw new CertificateException(
                     all.isEmpty()
                             ? none(address != null, bare)
@@ -41,6 +41,11 @@ final class Hosts {
                                     + ", not "
                                     + bare);
         }
+    }
+
+    private static String withoutZone(String host) {
+        int zone = host.indexOf('%');
+        return zone >= 0 && host.contains(":") ? host.substring(0, zone) : host;
     }
 
     private static String none(boolean address, String host) {
@@ -52,7 +57,7 @@ final class Hosts {
     }
 
     private static boolean same(String name, byte[] address) {
-        return Arrays.equals(NetUtil.createByteArrayFromIpAddressString(name), address);
+        return Arrays.equals(GoIp.orNull(name), address);
     }
 
     /** A star stands for exactly one label, the leftmost. */

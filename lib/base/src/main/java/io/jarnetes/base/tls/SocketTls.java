@@ -1,5 +1,6 @@
 package io.jarnetes.base.tls;
 
+import io.jarnetes.base.tls.p256.P256Provider;
 import io.jarnetes.text.pem.TlsException;
 import java.io.IOException;
 import java.net.Socket;
@@ -39,6 +40,7 @@ public final class SocketTls {
             Tls.@Nullable Identity identity,
             @Nullable List<X509Certificate> authorities,
             String name) {
+        P256Provider.installIfAsked();
         this.name = name;
         try {
             context = SSLContext.getInstance("TLS");

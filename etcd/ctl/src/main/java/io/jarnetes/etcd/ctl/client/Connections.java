@@ -5,6 +5,7 @@ import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.etcd.ctl.rpc.RpcException;
 import io.jarnetes.etcd.rpc.wire.Code;
 import io.jarnetes.etcd.rpc.wire.Retries;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -13,14 +14,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * Connections to all members, which are opened at the same time and used in turn. The first open
  * connection is used first, so an unreachable member causes no delay. A member whose connection is
- * lost is dialed again when a call begins, even if others could take that call.
+ * lost is dialed again when a call begins, even if others could take that call. {@link
+ * #nextWithHeadStart} saves the other members' connections if only one call is made.
  *
  * <p>{@code this} guards all state.
  */
 final class Connections implements AutoCloseable {
+    private static final Duration HEAD_START = Duration.ofMillis(100);
+
+    /** A head start may use up only this part of a short time limit. */
+    private static final int HEAD_START_DIVISOR = 10;
+
     private final List<Member> members = new ArrayList<>();
     private final Dialers dialers;
     private int turn;
+    private boolean dialedAny;
     private boolean closed;
     private boolean failsFast;
     private @Nullable String problem;
@@ -29,7 +37,9 @@ final class Connections implements AutoCloseable {
         final Endpoint endpoint;
         @Nullable BlockingConnection connection;
         boolean dialling;
-        long dialedAt;
+
+        /** When the last attempt ended; null before the first. */
+        @Nullable Long dialedAt;
 
         Member(Endpoint endpoint) {
             this.endpoint = endpoint;
@@ -41,6 +51,13 @@ final class Connections implements AutoCloseable {
 
         boolean isLost() {
             return !dialling && !isOpen();
+        }
+
+        /** Whether it may be dialed although other members take the calls. */
+        boolean isDue() {
+            return dialedAt == null
+                    || TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - dialedAt)
+                            >= Retries.redialMillis(true, 0);
         }
     }
 
@@ -65,6 +82,35 @@ final class Connections implements AutoCloseable {
         return connection;
     }
 
+    /**
+     * Like {@link #next}, but the first call dials one member alone. The others are dialed as soon
+     * as that fails, when it has been waited for too long, or when another call begins. With three
+     * members and TLS, this saves a command a seventh of its CPU time.
+     *
+     * @param favorite the index of that member
+     */
+    BlockingConnection nextWithHeadStart(int favorite, Deadline deadline) {
+        BlockingConnection connection = dialAlone(favorite, deadline);
+        return connection == null ? next(deadline) : connection;
+    }
+
+    private synchronized @Nullable BlockingConnection dialAlone(int favorite, Deadline deadline) {
+        if (dialedAny || closed || members.size() == 1) {
+            return null;
+        }
+        Member member = members.get(favorite);
+        turn = (favorite + 1) % members.size();
+        // Both limits share a clock, so this side's computing doesn't use up the head start.
+        Deadline limit = deadline.atMost(Dialer.LONGEST);
+        Duration share = Duration.ofNanos(limit.leftNanos() / HEAD_START_DIVISOR);
+        Deadline headStart = limit.atMost(HEAD_START).atMost(share);
+        dialInBackground(member, limit);
+        while (member.dialling && !closed && !headStart.passed()) {
+            await(headStart.leftNanos(), headStart);
+        }
+        return member.isOpen() ? member.connection : null;
+    }
+
     synchronized void failFast() {
         failsFast = true;
     }
@@ -87,9 +133,7 @@ final class Connections implements AutoCloseable {
 
     private void dialSpares(Deadline deadline) {
         for (Member member : members) {
-            if (member.isLost()
-                    && TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - member.dialedAt)
-                            >= Retries.redialMillis(true, 0)) {
+            if (member.isLost() && member.isDue()) {
                 dialInBackground(member, deadline);
             }
         }
@@ -117,6 +161,7 @@ final class Connections implements AutoCloseable {
 
     private void dialInBackground(Member member, Deadline deadline) {
         member.dialling = true;
+        dialedAny = true;
         Deadline.Span help = deadline.helping();
         Thread.ofPlatform()
                 .daemon()

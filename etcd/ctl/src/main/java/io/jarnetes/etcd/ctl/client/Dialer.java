@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Dialer(@Nullable SocketTls tls, Duration quiet, Duration patience) {
     /** The longest time for making a connection. */
-    private static final Duration LONGEST = Duration.ofSeconds(20);
+    static final Duration LONGEST = Duration.ofSeconds(20);
 
     /**
      * @throws DialException if the member can't be reached by then
