@@ -70,7 +70,11 @@ public final class SocketTls {
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setApplicationProtocols(protocols);
         if (host.matches(".*[A-Za-z]") && !host.contains(":")) {
-            parameters.setServerNames(List.of(new SNIHostName(host)));
+            try {
+                parameters.setServerNames(List.of(new SNIHostName(host)));
+            } catch (IllegalArgumentException e) {
+                // The JDK can't send a name such as my_etcd. The certificate must still have it.
+            }
         }
         socket.setSSLParameters(parameters);
         socket.startHandshake();

@@ -47,7 +47,7 @@ class CommandHandshakesTest {
                     "rsa", "RSA -pkeyopt rsa_keygen_bits:2048",
                     "ed25519", "ED25519");
     private static final String AUTHORITY = "basicConstraints=CA:TRUE";
-    private static final String NAMES = "subjectAltName=IP:127.0.0.1,IP:::1";
+    private static final String NAMES = "subjectAltName=IP:127.0.0.1,IP:::1,DNS:my_etcd";
     private static final String HOST = "127.0.0.1";
 
     private Path dir;
@@ -217,9 +217,11 @@ class CommandHandshakesTest {
         "0.0.0.1, false",
         "127.1, false",
         "127.0.0.1%lo, false",
+        "my_etcd, true",
+        "your_etcd, false",
         "localhost, false"
     })
-    void anAddressMatchesInAnyNotation(String host, boolean matches) throws Exception {
+    void aHostMatchesInAnyNotation(String host, boolean matches) throws Exception {
         assertThat(handshake("p256", "TLSv1.3", identity(dir.resolve("p256"), "leaf"), host))
                 .contains(matches ? "served" : "x509: certificate is ");
     }
