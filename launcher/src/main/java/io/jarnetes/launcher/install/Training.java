@@ -49,7 +49,7 @@ record Training(Caches caches, String loadGenerators) {
 
     boolean hasJustFailed(Instant now) throws IOException {
         return Files.exists(failure())
-                && Files.readString(failure(), ISO_8859_1).equals(caches.mark())
+                && Files.readString(failure(), ISO_8859_1).equals(failed(caches.mark()))
                 && Duration.between(Files.getLastModifiedTime(failure()).toInstant(), now)
                                 .abs()
                                 .compareTo(PAUSE_AFTER_FAILURE)
@@ -69,6 +69,11 @@ record Training(Caches caches, String loadGenerators) {
 
     private Path failure() {
         return caches.ofJvm("-training.failed");
+    }
+
+    /** A failure holds only for this jar on this JVM. */
+    private String failed(String mark) throws IOException {
+        return new Trial(caches).subject() + mark;
     }
 
     private FileChannel openLock() throws IOException {
@@ -119,7 +124,7 @@ record Training(Caches caches, String loadGenerators) {
                 Files.deleteIfExists(failure());
             } catch (IOException e) {
                 settings.failIfStopped();
-                Files.writeString(failure(), mark, ISO_8859_1);
+                Files.writeString(failure(), failed(mark), ISO_8859_1);
                 Files.writeString(
                         log(),
                         Sentence.of(e) + "\n",

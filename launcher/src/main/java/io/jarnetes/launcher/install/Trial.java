@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.install;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,9 +16,11 @@ import java.util.Map;
  * With them, {@code jarnetes version} must succeed, and print nothing that it doesn't print without
  * them. A mere warning fails the trial, because it would end up in the output of etcdctl.
  *
- * <p>A success is recorded in a file beside the jar. Its first line is {@code jvm=} with the JVM's
- * identity, and each further one is {@code LIST=FLAGS}. The launchers and the library for Java
- * tests take such a JVM's flags from that file, so it never gets a flag that wasn't tried on it.
+ * <p>A success is recorded in a file beside the jar. It begins with {@code jvm=} and the JVM's
+ * identity. Then comes {@code home=} and its folder, because a wrapper has the identity of the JVM
+ * behind it; a package's own JVM has no such line, so that the package can be moved. Each further
+ * line is {@code LIST=FLAGS}. The launchers and the library for Java tests take such a JVM's flags
+ * from that file, so it never gets a flag that wasn't tried on it.
  */
 final class Trial {
 
@@ -61,8 +64,17 @@ final class Trial {
         return caches.ofJvm(".flags");
     }
 
-    private String text() {
-        StringBuilder text = new StringBuilder("jvm=" + caches.jvm().identity() + "\n");
+    /** The record's lines that name the JVM, with one character for each byte. */
+    String subject() throws IOException {
+        Path home = caches.jvm().home().toRealPath();
+        String lines = "jvm=" + caches.jvm().identity() + "\n";
+        return home.equals(caches.jar().toRealPath().resolveSibling("java"))
+                ? lines
+                : lines + "home=" + new String(home.toString().getBytes(UTF_8), ISO_8859_1) + "\n";
+    }
+
+    private String text() throws IOException {
+        StringBuilder text = new StringBuilder(subject());
         lists.forEach((name, words) -> text.append(name + "=" + String.join(" ", words) + "\n"));
         return text.toString();
     }

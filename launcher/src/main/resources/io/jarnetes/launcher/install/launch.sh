@@ -35,6 +35,7 @@ use_tried() {
   while IFS='=' read -r name words; do
     case $name in
       jvm) [ "$words" = "$jvm_identity" ] || return 1 ;;
+      home) [ "$words" -ef "$java_home" ] || return 1 ;;
       with_cache) jvm_with_cache=$words ;;
       "$1") jvm_flags=$words && return ;;
     esac

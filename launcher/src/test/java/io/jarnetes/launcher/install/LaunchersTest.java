@@ -167,6 +167,15 @@ class LaunchersTest {
         assertThat(arguments("", "etcd")).containsExactly("-jar", jar.toString(), "etcd");
     }
 
+    @Test
+    void aTrialCountsOnlyForTheFolderOfItsJvm() throws IOException {
+        String record = "jvm=" + FakeJava.release(jdk, "27").identity() + "\nhome=%s\nup=-Db\n";
+        Files.writeString(caches(jar).ofJvm(".flags"), record.formatted(jdk));
+        assertThat(arguments("", "up")).contains("-Db");
+        Files.writeString(caches(jar).ofJvm(".flags"), record.formatted(dir));
+        assertThat(arguments("", "up")).containsExactly("-jar", jar.toString(), "up");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

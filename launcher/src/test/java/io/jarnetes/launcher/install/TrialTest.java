@@ -28,6 +28,7 @@ class TrialTest {
     private static final List<String> PKI = List.of("pki");
 
     @TempDir Path dir;
+    private String folder = "jdk";
 
     @BeforeEach
     void createAJar() throws IOException {
@@ -36,7 +37,7 @@ class TrialTest {
 
     /** Trains as a server does, on a JVM that runs the script. */
     private void train(String version, String script) throws IOException, InterruptedException {
-        Path home = dir.resolve("jdk");
+        Path home = dir.resolve(folder);
         List<String> java = List.of(FakeJava.program(home, script).toString());
         new Training(new Caches(dir.resolve("j.jar"), FakeJava.release(home, version)), "")
                 .run(
@@ -113,6 +114,27 @@ class TrialTest {
         assertThatThrownBy(() -> train("27.0.2", on("UseSerialGC", "exit 1")))
                 .isInstanceOf(Trial.RefusedException.class);
         assertThat(dir).isDirectoryNotContaining("glob:**{.aot,.flags}");
+    }
+
+    /** A wrapper has the file {@code release} of the JVM behind it. */
+    @Test
+    void neitherSuccessNorFailureCountsForAnotherFolder() throws Exception {
+        train("27", WORKS);
+        folder = "wrapper";
+        assertThatThrownBy(() -> train("27", on("UseSerialGC", "exit 1")))
+                .isInstanceOf(Trial.RefusedException.class);
+        folder = "jdk";
+        train("27", WORKS);
+        assertThat(dir.resolve("j-jdk27.flags"))
+                .content()
+                .contains("\nhome=" + dir.resolve("jdk").toRealPath() + "\n");
+    }
+
+    @Test
+    void aPackageWithItsOwnJvmCanBeMoved() throws Exception {
+        folder = "java";
+        train("27", WORKS);
+        assertThat(dir.resolve("j-jdk27.flags")).content().doesNotContain("home=");
     }
 
     @Test

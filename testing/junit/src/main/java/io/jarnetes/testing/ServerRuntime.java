@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -112,19 +113,34 @@ record ServerRuntime(Path java, Path jar) {
     }
 
     /** The lists that the launcher's {@code Trial} has recorded, if it has tried this very JVM. */
-    private static Map<String, List<String>> readTriedFlags(Path file, String release) {
+    private Map<String, List<String>> readTriedFlags(Path file, String release) {
         String identity =
                 Stream.of("IMPLEMENTOR", "JAVA_VERSION", "JAVA_RUNTIME_VERSION")
                         .map(key -> value(release, key))
                         .collect(Collectors.joining("/"));
         String text = readIfPossible(file);
         Map<String, List<String>> lists = new HashMap<>();
-        if (text.startsWith("jvm=" + identity + "\n")) {
+        if (text.startsWith("jvm=" + identity + "\n") && !namesAnotherHome(text)) {
             text.lines()
                     .map(line -> List.of(line.replaceFirst("=", " ").split(" ", -1)))
                     .forEach(words -> lists.put(words.get(0), words.subList(1, words.size())));
         }
         return lists;
+    }
+
+    private boolean namesAnotherHome(String record) {
+        Matcher line = Pattern.compile("\nhome=([^\n]*)").matcher(record);
+        if (!line.find()) {
+            return false;
+        }
+        byte[] home = line.group(1).getBytes(StandardCharsets.ISO_8859_1);
+        try {
+            return !Files.isSameFile(
+                    Path.of(new String(home, StandardCharsets.UTF_8)),
+                    java.resolveSibling("..").normalize());
+        } catch (IOException | InvalidPathException e) {
+            return true;
+        }
     }
 
     private static String value(String release, String key) {

@@ -184,6 +184,13 @@ class RuntimeFinderTest {
         Path cache = Files.copy(root.resolve("jarnetes.aot"), root.resolve("jarnetes-jdk27.aot"));
         assertThat(runtime.command()).containsSequence("-XX:AOTCache=" + cache, "-Dcached");
         assertThat(runtimeWithFlags("27.0.2", end).command()).containsExactly(java, "-jar", jar);
+
+        String record = "jvm=/27.0.2/\nhome=%s\ntesting=-Db\n";
+        Path home = runtime.java().getParent().getParent();
+        Files.writeString(root.resolve("jarnetes-jdk27.flags"), record.formatted(home));
+        assertThat(runtime.command()).contains("-Db");
+        Files.writeString(root.resolve("jarnetes-jdk27.flags"), record.formatted(home.getParent()));
+        assertThat(runtime.command()).containsExactly(java, "-jar", jar);
     }
 
     @Test
