@@ -20,10 +20,10 @@ public final class MemberCommand extends OwnCommand {
             """
             Usage: jarnetes member ACTION [NAME...] [--data-dir DIR]
 
-            Breaks and mends a running `up`. A NAME is a member of etcd (etcd-2, or just 2), another
+            Breaks and repairs a running `up`. A NAME is a member of etcd (etcd-2, or just 2), another
             component (kube-scheduler), a simulated node (node-1), or all of those (node).
 
-              stop, start      ends it in order; starts it, without waiting until it is ready
+              stop, start      stops it gracefully; starts it, without waiting until it is ready
               restart          stops and starts it; with no NAME, restarts all and undoes faults
               mend             undoes all faults, and starts all that is stopped; off in a challenge
 
