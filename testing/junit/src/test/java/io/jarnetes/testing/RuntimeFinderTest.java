@@ -186,10 +186,9 @@ class RuntimeFinderTest {
         assertThat(runtimeWithFlags("27.0.2", end).command()).containsExactly(java, "-jar", jar);
 
         String record = "jvm=/27.0.2/\nhome=%s\ntesting=-Db\n";
-        Path home = runtime.java().getParent().getParent();
-        Files.writeString(root.resolve("jarnetes-jdk27.flags"), record.formatted(home));
+        Files.writeString(root.resolve("jarnetes-jdk27.flags"), record.formatted(root));
         assertThat(runtime.command()).contains("-Db");
-        Files.writeString(root.resolve("jarnetes-jdk27.flags"), record.formatted(home.getParent()));
+        Files.writeString(root.resolve("jarnetes-jdk27.flags"), record.formatted(jar));
         assertThat(runtime.command()).containsExactly(java, "-jar", jar);
     }
 
