@@ -101,6 +101,7 @@ public final class ServerSideApply {
      * isn't converted back from the configuration's version, because that may change it: a round
      * trip through autoscaling/v1 moves the CPU metric to the end.
      *
+     * @param stored becomes the result, so the caller passes a copy
      * @param live the stored object in the configuration's version
      * @param applied the result of {@link #apply}
      */
@@ -115,10 +116,9 @@ public final class ServerSideApply {
         if (!Trees.same(before, ManagedEntry.without(applied))) {
             return Optional.empty();
         }
-        ObjectNode kept = stored.deepCopy();
-        ManagedEntry.write(kept, ManagedEntry.read(applied));
-        LastApplied.renew(kept, config, manager);
-        return Optional.of(kept);
+        ManagedEntry.write(stored, ManagedEntry.read(applied));
+        LastApplied.renew(stored, config, manager);
+        return Optional.of(stored);
     }
 
     /**
