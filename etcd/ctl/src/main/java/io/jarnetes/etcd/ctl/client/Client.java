@@ -33,7 +33,6 @@ public final class Client implements AutoCloseable {
 
     private final ClientConfig config;
     private final Connections connections;
-    private final boolean secure;
     private final ClientLog log;
     private final String target;
     private volatile @Nullable String token;
@@ -48,10 +47,7 @@ public final class Client implements AutoCloseable {
         this.config = config;
         this.log = log;
         List<Endpoint> endpoints = config.endpoints().stream().map(Endpoint::parse).toList();
-
-        Dialers dialers = new Dialers(config, endpoints.getFirst());
-        secure = dialers.current().tls() != null;
-        connections = new Connections(endpoints, dialers);
+        connections = new Connections(endpoints, new Dialers(config, endpoints.getFirst()));
         target =
                 "etcd-endpoints://0x%x/%s"
                         .formatted(System.identityHashCode(this), endpoints.getFirst().authority());
@@ -118,7 +114,7 @@ public final class Client implements AutoCloseable {
         for (int attempt = 0; ; attempt++) {
             BlockingConnection connection = null;
             try {
-                connection = connect(deadline);
+                connection = connections.nextForCall(deadline);
                 checkSize(bytes.length);
                 return attempt(connection, method, bytes, deadline);
             } catch (RpcException e) {
@@ -130,17 +126,6 @@ public final class Client implements AutoCloseable {
                 }
             }
         }
-    }
-
-    /**
-     * Only connections with TLS cost enough for a head start. It goes to a random member: if it
-     * always went to the first, every command would fail while that one is cut off from the others.
-     */
-    private BlockingConnection connect(Deadline deadline) {
-        int favorite = ThreadLocalRandom.current().nextInt(config.endpoints().size());
-        return secure
-                ? connections.nextWithHeadStart(favorite, deadline)
-                : connections.next(deadline);
     }
 
     private <R> R attempt(

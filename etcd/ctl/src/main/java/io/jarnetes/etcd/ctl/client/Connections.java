@@ -8,6 +8,7 @@ import io.jarnetes.etcd.rpc.wire.Retries;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,14 @@ final class Connections implements AutoCloseable {
 
     private final List<Member> members = new ArrayList<>();
     private final Dialers dialers;
+    private final boolean secure;
+
+    /**
+     * The member that gets the head start. It is random: if it were always the first, every command
+     * would fail while that member is cut off from the others.
+     */
+    private final int favorite;
+
     private int turn;
     private boolean dialedAny;
     private boolean closed;
@@ -38,7 +47,7 @@ final class Connections implements AutoCloseable {
         @Nullable BlockingConnection connection;
         boolean dialling;
 
-        /** When the last attempt ended; null before the first. */
+        /** The {@code nanoTime} at which dialing last ended; null if it never has. */
         @Nullable Long dialedAt;
 
         Member(Endpoint endpoint) {
@@ -66,6 +75,8 @@ final class Connections implements AutoCloseable {
             members.add(new Member(endpoint));
         }
         this.dialers = dialers;
+        secure = dialers.current().tls() != null;
+        favorite = ThreadLocalRandom.current().nextInt(members.size());
     }
 
     /**
@@ -82,24 +93,29 @@ final class Connections implements AutoCloseable {
         return connection;
     }
 
+    /** Returns a connection for a single request. Only TLS costs enough for a head start. */
+    BlockingConnection nextForCall(Deadline deadline) {
+        return secure ? nextWithHeadStart(favorite, deadline) : next(deadline);
+    }
+
     /**
      * Like {@link #next}, but the first call dials one member alone. The others are dialed as soon
      * as that fails, when it has been waited for too long, or when another call begins. With three
      * members and TLS, this saves a command a seventh of its CPU time.
      *
-     * @param favorite the index of that member
+     * @param first the index of that member
      */
-    BlockingConnection nextWithHeadStart(int favorite, Deadline deadline) {
-        BlockingConnection connection = dialAlone(favorite, deadline);
+    BlockingConnection nextWithHeadStart(int first, Deadline deadline) {
+        BlockingConnection connection = dialAlone(first, deadline);
         return connection == null ? next(deadline) : connection;
     }
 
-    private synchronized @Nullable BlockingConnection dialAlone(int favorite, Deadline deadline) {
+    private synchronized @Nullable BlockingConnection dialAlone(int first, Deadline deadline) {
         if (dialedAny || closed || members.size() == 1) {
             return null;
         }
-        Member member = members.get(favorite);
-        turn = (favorite + 1) % members.size();
+        Member member = members.get(first);
+        turn = (first + 1) % members.size();
         // Both limits share a clock, so this side's computing doesn't use up the head start.
         Deadline limit = deadline.atMost(Dialer.LONGEST);
         Duration share = Duration.ofNanos(limit.leftNanos() / HEAD_START_DIVISOR);

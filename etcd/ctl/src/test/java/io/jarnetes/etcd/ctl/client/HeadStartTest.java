@@ -102,7 +102,7 @@ class HeadStartTest {
         }
     }
 
-    /** The limit is shorter than that of a connection, so only the head start can end the wait. */
+    /** The deadline passes before dialing times out, so the head start must end the wait. */
     @Test
     void aSilentMemberIsPassed() {
         try (Connections connections = connections(port(silent), healthy.port)) {
@@ -111,7 +111,7 @@ class HeadStartTest {
         }
     }
 
-    /** If it were always the first, all commands would fail while that member is cut off. */
+    /** If the first member always had it, all commands would fail while that one is cut off. */
     @Test
     void withTlsAnyMemberMayHaveTheHeadStart() throws IOException {
         Security tls = new Security("", "", "", true, "");
