@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.install;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.jarnetes.os.Platform;
 import java.io.IOException;
@@ -33,8 +34,8 @@ record Caches(Path jar, Jvm jvm) {
     }
 
     /**
-     * A file beside the jar that each version of Java has for itself, such as {@code
-     * jarnetes-jdk27.aot}. With shared files, every switch between two JDKs would start a training.
+     * A file beside the jar for this version of Java, such as {@code jarnetes-jdk27.aot}. If all
+     * versions shared their files, every switch between two JDKs would start a training.
      */
     Path ofJvm(String ending) {
         return beside(jvm.tuning() == Jvm.Tuning.ALWAYS ? ending : "-jdk" + jvm.feature() + ending);
@@ -43,6 +44,20 @@ record Caches(Path jar, Jvm jvm) {
     /** A file whose name is that of the jar, with another ending. */
     Path beside(String ending) {
         return Path.of(jar.toString().replaceFirst("\\.jar$", "") + ending);
+    }
+
+    /**
+     * The lines that name the JVM in the record of a trial or a failure, with one character for
+     * each byte. {@code jvm=} gives its identity. {@code home=} gives its folder, because a wrapper
+     * script has the same identity as the JVM that it starts. A JVM inside a package gets no {@code
+     * home=}, so that the package can be moved.
+     */
+    String jvmLines() throws IOException {
+        Path home = jvm.home().toRealPath();
+        String lines = "jvm=" + jvm.identity() + "\n";
+        return home.equals(jar.toRealPath().resolveSibling("java"))
+                ? lines
+                : lines + "home=" + new String(home.toString().getBytes(UTF_8), ISO_8859_1) + "\n";
     }
 
     /** The mark for this JVM and for the jar as it is now. */

@@ -49,7 +49,7 @@ record Training(Caches caches, String loadGenerators) {
 
     boolean hasJustFailed(Instant now) throws IOException {
         return Files.exists(failure())
-                && Files.readString(failure(), ISO_8859_1).equals(failed(caches.mark()))
+                && Files.readString(failure(), ISO_8859_1).equals(failureText(caches.mark()))
                 && Duration.between(Files.getLastModifiedTime(failure()).toInstant(), now)
                                 .abs()
                                 .compareTo(PAUSE_AFTER_FAILURE)
@@ -71,9 +71,9 @@ record Training(Caches caches, String loadGenerators) {
         return caches.ofJvm("-training.failed");
     }
 
-    /** A failure holds only for this jar on this JVM. */
-    private String failed(String mark) throws IOException {
-        return new Trial(caches).subject() + mark;
+    /** Names the JVM and the jar, so that their failure doesn't delay the training of others. */
+    private String failureText(String mark) throws IOException {
+        return caches.jvmLines() + mark;
     }
 
     private FileChannel openLock() throws IOException {
@@ -124,7 +124,7 @@ record Training(Caches caches, String loadGenerators) {
                 Files.deleteIfExists(failure());
             } catch (IOException e) {
                 settings.failIfStopped();
-                Files.writeString(failure(), failed(mark), ISO_8859_1);
+                Files.writeString(failure(), failureText(mark), ISO_8859_1);
                 Files.writeString(
                         log(),
                         Sentence.of(e) + "\n",

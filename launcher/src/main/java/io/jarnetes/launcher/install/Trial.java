@@ -1,7 +1,6 @@
 package io.jarnetes.launcher.install;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,17 +9,16 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tries our flags and caches on a JVM of another version than the one that they were measured on.
  * With them, {@code jarnetes version} must succeed, and print nothing that it doesn't print without
  * them. A mere warning fails the trial, because it would end up in the output of etcdctl.
  *
- * <p>A success is recorded in a file beside the jar. It begins with {@code jvm=} and the JVM's
- * identity. Then comes {@code home=} and its folder, because a wrapper has the identity of the JVM
- * behind it; a package's own JVM has no such line, so that the package can be moved. Each further
- * line is {@code LIST=FLAGS}. The launchers and the library for Java tests take such a JVM's flags
- * from that file, so it never gets a flag that wasn't tried on it.
+ * <p>A success is recorded in a file beside the jar. It begins with {@link Caches#jvmLines}, and
+ * each further line is {@code LIST=FLAGS}. The launchers and the library for Java tests take such a
+ * JVM's flags from that file, so it never gets a flag that wasn't tried on it.
  */
 final class Trial {
 
@@ -40,6 +38,9 @@ final class Trial {
 
     /** {@code launch.sh} reads only as far as it must, so the lists for etcdctl come first. */
     private final Map<String, List<String>> lists = new LinkedHashMap<>();
+
+    /** What {@code jarnetes version} prints without our flags; null until it has run. */
+    private @Nullable List<String> usualOutput;
 
     Trial(Caches caches) throws IOException {
         this.caches = caches;
@@ -64,34 +65,24 @@ final class Trial {
         return caches.ofJvm(".flags");
     }
 
-    /** The record's lines that name the JVM, with one character for each byte. */
-    String subject() throws IOException {
-        Path home = caches.jvm().home().toRealPath();
-        String lines = "jvm=" + caches.jvm().identity() + "\n";
-        return home.equals(caches.jar().toRealPath().resolveSibling("java"))
-                ? lines
-                : lines + "home=" + new String(home.toString().getBytes(UTF_8), ISO_8859_1) + "\n";
-    }
-
     private String text() throws IOException {
-        StringBuilder text = new StringBuilder(subject());
+        StringBuilder text = new StringBuilder(caches.jvmLines());
         lists.forEach((name, words) -> text.append(name + "=" + String.join(" ", words) + "\n"));
         return text.toString();
     }
 
     /** Tries every list of flags, and records the success. */
     void tryFlags(Jobs jobs) throws IOException, InterruptedException {
-        // These are from a JVM that has been replaced, or from a jar with other flags.
+        // An existing record and its caches were made with another JVM, or with other flags.
         Files.deleteIfExists(file());
         for (String cache : Recipes.ALL) {
             Files.deleteIfExists(caches.file(cache));
         }
-        List<String> usual = version(jobs, List.of());
         for (Map.Entry<String, List<String>> list : lists.entrySet()) {
             // The flags for a cache only ever follow those of a command.
             List<String> options =
                     list.getKey().equals(WITH_CACHE) ? withCache("cli") : list.getValue();
-            expect(usual, jobs, options, "the flags of `" + list.getKey() + "`", "untuned");
+            expect(jobs, options, "the flags of `" + list.getKey() + "`", "untuned");
         }
         Scripts.replace(file(), text().getBytes(ISO_8859_1), false);
     }
@@ -102,7 +93,7 @@ final class Trial {
             List<String> options = withCache(cache.replace("-tls", ""));
             options.addAll(List.of("-XX:AOTMode=on", "-XX:AOTCache=" + trained));
             String what = "its new cache of `" + cache + "`";
-            expect(version(jobs, List.of()), jobs, options, what, "without it");
+            expect(jobs, options, what, "without it");
         }
     }
 
@@ -112,12 +103,14 @@ final class Trial {
         return options;
     }
 
-    private void expect(
-            List<String> usual, Jobs jobs, List<String> options, String what, String instead)
+    private void expect(Jobs jobs, List<String> options, String what, String instead)
             throws IOException, InterruptedException {
+        if (usualOutput == null) {
+            usualOutput = version(jobs, List.of());
+        }
         String problem;
         try {
-            if (isAsUsual(version(jobs, options), usual)) {
+            if (isAsUsual(version(jobs, options), usualOutput)) {
                 return;
             }
             problem = "prints a warning";
