@@ -23,10 +23,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What an operator's test begins with: a CRD with CEL rules, server-side apply, and admission
- * webhooks. The caches of {@code up} and of kube-apiserver are both trained on it. In {@code up},
- * the first CEL rule and apply then take a fifth of the CPU time. Its cache is 8 MB larger, and it
- * needs 8 MiB more memory.
+ * Trains the caches of {@code up} and kube-apiserver on what an operator's test begins with: a CRD
+ * with CEL rules, server-side apply, and admission webhooks. This cuts the CPU time of the first
+ * CEL rule and apply in {@code up} to a fifth. It adds 8 MB to that cache, and 8 MiB to the memory.
  */
 @SuppressWarnings("InlineFormatString") // too long for a method
 final class OperatorRehearsal {

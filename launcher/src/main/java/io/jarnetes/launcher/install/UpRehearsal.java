@@ -133,9 +133,9 @@ final class UpRehearsal {
     }
 
     /**
-     * What a cluster does when nothing happens. Code that the training hasn't compiled would run in
-     * the interpreter for minutes, and then with the profiling of tier 3 for hours. With these
-     * renewals, 100 idle nodes cost a tenth less.
+     * Rehearses the heartbeats of an idle cluster, which makes 100 idle nodes a tenth cheaper. Code
+     * that the training hasn't compiled would run in the interpreter for minutes, and then with the
+     * profiling of tier 3 for hours.
      */
     private static void heartbeats(ApiClient api) {
         try (ExecutorService nodes = Executors.newVirtualThreadPerTaskExecutor()) {

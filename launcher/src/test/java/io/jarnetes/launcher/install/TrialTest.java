@@ -116,7 +116,7 @@ class TrialTest {
         assertThat(dir).isDirectoryNotContaining("glob:**{.aot,.flags}");
     }
 
-    /** A wrapper has the file {@code release} of the JVM behind it. */
+    /** A wrapper script has the same {@code release} file as the JVM that it starts. */
     @Test
     void neitherSuccessNorFailureCountsForAnotherFolder() throws Exception {
         train("27", WORKS);

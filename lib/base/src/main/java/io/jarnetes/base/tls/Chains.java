@@ -60,7 +60,8 @@ final class Chains {
 
     /**
      * Certificates with their issuers, whose signatures were verified before: peers present the
-     * same certificates each time.
+     * same certificates each time. The key is a list, because the first call of a record's {@code
+     * hashCode} generates code, which every command would pay for.
      */
     private final Map<List<X509Certificate>, Boolean> verified = new ConcurrentHashMap<>();
 

@@ -53,7 +53,7 @@ class CommandHandshakesTest {
     private Path dir;
     private Process client;
 
-    /** For each line with a kind, a port and a host, makes a handshake and prints the outcome. */
+    /** Reads lines with a kind, a port and a host. Prints the outcome of a handshake for each. */
     static final class Command {
         private Command() {}
 

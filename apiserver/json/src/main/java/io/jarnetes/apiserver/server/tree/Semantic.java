@@ -18,8 +18,8 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Upstream's semantic equality, which decides whether a field has changed. Null equals an absent
  * value, and quantities count by their amounts. The schema says what else equals an absent value:
- * an empty list or map does, and so does the zero of a field that isn't a pointer in Go. An
- * optional struct such as {@code selector: {}} doesn't.
+ * zero, an empty list and an empty map do, unless the field is a pointer in Go. An optional struct
+ * such as {@code selector: {}} is a pointer.
  */
 public final class Semantic {
 

@@ -29,7 +29,7 @@ final class P256 {
                 && BigInteger.valueOf(parameters.getCofactor()).equals(DOMAIN.getH());
     }
 
-    /** The point must be normalised, as those of keys are. */
+    /** Converts a point, which must be normalised. The point of a key always is. */
     static ECPoint forJdk(org.bouncycastle.math.ec.ECPoint point) {
         return new ECPoint(
                 point.getAffineXCoord().toBigInteger(), point.getAffineYCoord().toBigInteger());

@@ -34,8 +34,8 @@ public final class P256Provider extends Provider {
     }
 
     /**
-     * Puts the provider just before the JDK's own, so that one which the system prefers, such as
-     * for FIPS, stays ahead. This affects the whole JVM. Further calls change nothing.
+     * Installs the provider for the whole JVM, once. It goes just before the JDK's own provider, so
+     * a provider that the system prefers, such as a FIPS module, still comes first.
      */
     public static synchronized void install() {
         List<Provider> all = List.of(Security.getProviders());
