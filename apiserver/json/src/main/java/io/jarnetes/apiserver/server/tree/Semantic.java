@@ -18,8 +18,8 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Upstream's semantic equality, which decides whether a field has changed. Null equals an absent
  * value, and quantities count by their amounts. The schema says what else equals an absent value:
- * zero, an empty list and an empty map do, unless the field is a pointer in Go. An optional struct
- * such as {@code selector: {}} is a pointer.
+ * zero, an empty list and an empty map do, unless the field is a pointer in Go. For example, {@code
+ * selector} is a pointer, so {@code selector: {}} differs from an absent one.
  */
 public final class Semantic {
 
