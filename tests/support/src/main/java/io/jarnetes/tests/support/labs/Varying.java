@@ -17,6 +17,8 @@ public final class Varying {
                     "\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?Z", "TIME",
                     "\\b(\\d+(\\.\\d+)?(ms|µs|[hms]))+\\b", "TIME",
                     "^ready in [0-9.]+ s", "ready in TIME",
+                    // The month and day in the log lines of Kubernetes' programs.
+                    "\\b([IWEF])\\d{4}( \\d\\d:)", "$1DATE$2",
                     // The leader in `jarnetes status`.
                     "^(etcd-\\d +ok +)(yes|no)", "$1ANY",
                     // The sources of salvaged values, which depend on when etcd reused its pages.

@@ -18,6 +18,8 @@ class GuideTest {
         "a;...;b, a;b, true",
         "...;a;b, a;x;a;b, true",
         "took 5s, took 12ms, true",
+        "E0104 15:25:42 failed, E1231 09:00:01 failed, true",
+        "E0104 15:25:42 failed, W0104 15:25:42 failed, false",
         "a, a;error, false",
         "a;b, a, false",
         "...;a;..., x;y, false",
