@@ -82,19 +82,25 @@ class EtcdctlExchangeTest {
             }
             String said = EtcdctlTranscriptTest.play(ctl, place, own).all(commands);
             server.end(false);
-            return withoutLog(said, version);
+            return withoutLog(withoutDialErrors(said), version);
         }
     }
 
     /**
-     * Adapts log lines, which differ between versions. Since about 3.5.17 they contain a peer and
-     * one cause less. In 3.4 they have another form, so they are removed.
+     * Upstream logs why it couldn't connect only if it has tried within the command's time limit,
+     * which depends on the machine's load. {@link EtcdctlTranscriptTest} checks those causes.
+     */
+    private static String withoutDialErrors(String said) {
+        return said.replaceAll("(?m)latest balancer error: .*\"}$", "context deadline exceeded\"}");
+    }
+
+    /**
+     * Adapts log lines, which differ between versions. Since about 3.5.17 they contain a peer. In
+     * 3.4 they have another form, so they are removed.
      */
     private static String withoutLog(String said, String version) {
         return switch (version) {
-            case "3.5.16" ->
-                    said.replaceAll(",\"peer\":\"[^\"]*\"", "")
-                            .replace("balancer error: last connection error:", "balancer error:");
+            case "3.5.16" -> said.replaceAll(",\"peer\":\"[^\"]*\"", "");
             case "3.4.23" -> said.replaceAll("2> \\{\"level\".*\n", "");
             default -> said;
         };
