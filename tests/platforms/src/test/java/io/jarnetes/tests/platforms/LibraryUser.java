@@ -2,6 +2,8 @@ package io.jarnetes.tests.platforms;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.RequestConfigBuilder;
 import io.jarnetes.testing.JarnetesCluster;
 import java.time.Duration;
 import java.util.List;
@@ -38,13 +40,22 @@ final class LibraryUser {
                             .endContainer()
                             .endSpec()
                             .build();
-            pod = cluster.client().resource(pod).create();
-            // The default limit is too short for Wine on a slow and busy machine.
+            // The default limits are too short for Wine on a slow and busy machine.
+            KubernetesClient client = patient(cluster.client());
+            pod = client.resource(pod).create();
             pod = cluster.awaitReady(pod, Duration.ofMinutes(LIMIT_MINUTES));
             cluster.reset();
-            int left = cluster.client().pods().inAnyNamespace().list().getItems().size();
+            int left = client.pods().inAnyNamespace().list().getItems().size();
             System.out.println(pod.getStatus().getPhase() + ", then " + left + " Pods");
         }
+    }
+
+    private static KubernetesClient patient(KubernetesClient client) {
+        return client.newClient(
+                        new RequestConfigBuilder(client.getConfiguration().getRequestConfig())
+                                .withRequestTimeout(LIMIT_MINUTES * 60_000)
+                                .build())
+                .adapt(KubernetesClient.class);
     }
 
     /** On one line, because a run's summary leaves out stack traces. */

@@ -8,12 +8,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.testcontainers.containers.GenericContainer;
 
 /**
@@ -82,7 +84,9 @@ class WineTest {
         }
     }
 
+    /** Each step has its own time limit. On a busy machine, their sum exceeds the default one. */
     @Test
+    @Timeout(value = 45, unit = TimeUnit.MINUTES)
     void aWorkshopRunsAndItsDataMovesToLinux() throws IOException {
         Workshop workshop = new Workshop(laptop);
         workshop.play();

@@ -3,6 +3,7 @@ package io.jarnetes.tests.support;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -12,7 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 public final class Jar implements AutoCloseable {
 
     private static final String MAIN = "io.jarnetes.Main";
-    private static final long LIMIT_NANOS = 240_000_000_000L;
+    private static final Duration LIMIT = Duration.ofMinutes(4);
     private static final long LOOK_NANOS = 20_000_000;
 
     private final Process process;
@@ -72,7 +73,11 @@ public final class Jar implements AutoCloseable {
 
     /** Waits until the process has printed a text. */
     public void awaitOutput(String text) throws IOException {
-        long end = System.nanoTime() + LIMIT_NANOS;
+        awaitOutput(text, LIMIT);
+    }
+
+    public void awaitOutput(String text, Duration limit) throws IOException {
+        long end = System.nanoTime() + limit.toNanos();
         while (!output().contains(text)) {
             if (!process.isAlive() || System.nanoTime() > end) {
                 throw new AssertionError(

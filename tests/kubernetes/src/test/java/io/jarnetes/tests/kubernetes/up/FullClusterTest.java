@@ -17,6 +17,7 @@ import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -46,12 +47,15 @@ import tools.jackson.databind.node.ObjectNode;
  */
 @Tag("kubernetes")
 @LongTest
-@Timeout(1200)
+@Timeout(2400)
 class FullClusterTest {
     private static final String FULL = "memory is nearly full";
     private static final String CURE = "JAVA_TOOL_OPTIONS=-Xmx512m";
     private static final int WRITERS = 12;
     private static final int MOST_ROUNDS = 30;
+
+    /** On a busy machine, the controllers need minutes to create enough Pods. */
+    private static final Duration FILL_LIMIT = Duration.ofMinutes(20);
 
     private static final String CRD =
             """
@@ -257,7 +261,7 @@ class FullClusterTest {
     /** Returns the names of the objects that were accepted. */
     private Set<String> fill(Filler filler, Jar up) throws Exception {
         if (filler == Filler.PODS) {
-            up.awaitOutput(FULL);
+            up.awaitOutput(FULL, FILL_LIMIT);
             await("kubectl -n full get replicasets -o yaml", FULL);
             return names(filler);
         }
