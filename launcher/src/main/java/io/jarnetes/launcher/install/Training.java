@@ -71,7 +71,7 @@ record Training(Caches caches, String loadGenerators) {
         return caches.ofJvm("-training.failed");
     }
 
-    /** Names the JVM and the jar, so that their failure doesn't delay the training of others. */
+    /** Records which JVM and jar failed, so that a different one can be trained at once. */
     private String failureText(String mark) throws IOException {
         return caches.jvmLines() + mark;
     }

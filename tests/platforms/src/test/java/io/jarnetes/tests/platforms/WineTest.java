@@ -84,7 +84,7 @@ class WineTest {
         }
     }
 
-    /** Each step has its own time limit. On a busy machine, their sum exceeds the default one. */
+    /** On a busy machine, this takes longer than the default 15 minutes. */
     @Test
     @Timeout(value = 45, unit = TimeUnit.MINUTES)
     void aWorkshopRunsAndItsDataMovesToLinux() throws IOException {

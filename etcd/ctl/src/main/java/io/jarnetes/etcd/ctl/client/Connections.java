@@ -93,7 +93,7 @@ final class Connections implements AutoCloseable {
         return connection;
     }
 
-    /** Returns a connection for a single request. Only TLS costs enough for a head start. */
+    /** Returns a connection for one request. Without TLS, dialing all members at once is cheap. */
     BlockingConnection nextForCall(Deadline deadline) {
         return secure ? nextWithHeadStart(favorite, deadline) : next(deadline);
     }
