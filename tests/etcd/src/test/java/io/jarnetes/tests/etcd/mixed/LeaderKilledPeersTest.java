@@ -6,11 +6,13 @@ import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.jarnetes.etcd.proto.etcdserverpb.PutRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
 import io.jarnetes.tests.etcd.mixed.cluster.Cluster;
 import io.jarnetes.tests.etcd.mixed.cluster.Implementation;
 import io.jarnetes.tests.etcd.mixed.cluster.Node;
 import io.jarnetes.tests.etcd.mixed.cluster.Settings;
 import io.jarnetes.tests.etcd.mixed.cluster.Upstream;
+import io.jarnetes.tests.support.Eventually;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -43,6 +45,8 @@ final class LeaderKilledPeersTest {
 
     /** The longest election time-out that etcd allows. */
     private static final Duration TIME_OUT = Duration.ofSeconds(50);
+
+    private static final ByteString KEY = ByteString.copyFromUtf8("k");
 
     @TempDir private Path dir;
 
@@ -102,25 +106,34 @@ final class LeaderKilledPeersTest {
         }
     }
 
-    /** The election time-out is 50 s, so no member campaigns because of it. */
+    /**
+     * The election time-out is 50 s, so no member campaigns because of it. The test waits for a new
+     * term, not for a new leader: on a busy machine both followers may campaign at the same time,
+     * and after a split vote they do wait for the time-out. {@code LostLeaderTest} checks who wins.
+     */
     @Test
-    void ourFollowersElectALeaderWithoutWaiting() throws Exception {
+    void ourFollowersStartAnElectionWithoutWaiting() throws Exception {
         Settings settings =
                 Settings.PLAIN.with("--election-timeout=" + TIME_OUT.toMillis()).asProcesses();
-        try (Cluster cluster =
-                Cluster.start(
-                        dir,
-                        Upstream.V3_6,
-                        settings,
-                        Implementation.JAVA,
-                        Implementation.JAVA,
-                        Implementation.JAVA)) {
-            Node first = cluster.leader();
+        // The cluster grows from one member, because three could split their first vote as well.
+        try (Cluster cluster = Cluster.start(dir, Upstream.V3_6, settings, Implementation.JAVA)) {
+            Node leader = cluster.leader();
+            cluster.promote(cluster.join("m1", Implementation.JAVA, true));
+            cluster.promote(cluster.join("m2", Implementation.JAVA, true));
+            // A linearizable read makes each follower catch up, so that either can be elected.
+            RangeRequest read = RangeRequest.newBuilder().setKey(KEY).build();
+            cluster.nodes().forEach(node -> cluster.endpoint(node).kv().range(read));
+            long term = cluster.endpoint(leader).status().getRaftTerm();
+
             long killed = System.nanoTime();
-            cluster.kill(first);
-            Node next = cluster.leader();
+            cluster.kill(leader);
+            Eventually.until(
+                    "both followers to begin a new term",
+                    () ->
+                            cluster.running().stream()
+                                    .allMatch(n ->
+                                            cluster.endpoint(n).status().getRaftTerm() > term));
             assertThat(Duration.ofNanos(System.nanoTime() - killed)).isLessThan(TIME_OUT);
-            cluster.endpoint(next).kv().put(put());
         }
     }
 
@@ -140,6 +153,6 @@ final class LeaderKilledPeersTest {
     }
 
     private static PutRequest put() {
-        return PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
+        return PutRequest.newBuilder().setKey(KEY).build();
     }
 }
