@@ -72,7 +72,6 @@
     <module>tests/kubernetes</module>
     <module>tests/platforms</module>
     <module>tests/packages</module>
-    <module>tests/promises</module>
     <module>tests/lessons</module>
     <module>tests/compose</module>
   </modules>

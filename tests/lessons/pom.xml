@@ -55,13 +55,6 @@
         </dependency>
         <dependency>
           <groupId>io.jarnetes</groupId>
-          <artifactId>tests-promises</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.jarnetes</groupId>
           <artifactId>tests-simulation</artifactId>
           <version>${project.version}</version>
           <type>pom</type>

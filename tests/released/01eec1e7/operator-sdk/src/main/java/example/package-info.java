@@ -1,2 +1,0 @@
-/** An operator that keeps a Deployment for each Website. The folder deploy has its manifests. */
-package example;
