@@ -13,6 +13,7 @@ import io.jarnetes.cluster.directory.WorkerFiles;
 import io.jarnetes.cluster.manifests.Manifests;
 import io.jarnetes.cluster.network.BindAddress;
 import io.jarnetes.cluster.network.Hosts;
+import io.jarnetes.kubemodel.simulated.WebhookSkip;
 import io.jarnetes.launcher.ComponentOptions;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.node.ControlPlaneNode;
@@ -46,7 +47,12 @@ public final class CommandLines {
     private static final String ENABLE_PLUGINS = "enable-admission-plugins";
     private static final String DISABLE_PLUGINS = "disable-admission-plugins";
     private static final List<String> OWN_FLAGS =
-            List.of(SIMULATED_NODES, MISSING_ADDONS, PLAIN_LOOPBACK, IDENTITY);
+            List.of(
+                    SIMULATED_NODES,
+                    "--" + WebhookSkip.FLAG,
+                    MISSING_ADDONS,
+                    PLAIN_LOOPBACK,
+                    IDENTITY);
 
     private final UpOptions options;
     private final List<String> missingImages;

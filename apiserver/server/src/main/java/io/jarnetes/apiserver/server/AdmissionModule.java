@@ -125,15 +125,27 @@ interface AdmissionModule {
     @Provides
     @IntoSet
     static AdmissionPlugin validatingWebhooks(
-            Webhooks webhooks, AccessFiles files, HookClients clients, Closer closer) {
-        return webhooks.validating(clients(clients, files, "ValidatingAdmissionWebhook", closer));
+            Webhooks webhooks,
+            ApiServerConfig config,
+            AccessFiles files,
+            HookClients clients,
+            Closer closer) {
+        return webhooks.validating(
+                clients(clients, files, "ValidatingAdmissionWebhook", closer),
+                config.kubelets().skipSimulatedWebhooks());
     }
 
     @Provides
     @IntoSet
     static AdmissionPlugin mutatingWebhooks(
-            Webhooks webhooks, AccessFiles files, HookClients clients, Closer closer) {
-        return webhooks.mutating(clients(clients, files, "MutatingAdmissionWebhook", closer));
+            Webhooks webhooks,
+            ApiServerConfig config,
+            AccessFiles files,
+            HookClients clients,
+            Closer closer) {
+        return webhooks.mutating(
+                clients(clients, files, "MutatingAdmissionWebhook", closer),
+                config.kubelets().skipSimulatedWebhooks());
     }
 
     /** With the credentials that the plugin's configuration names. */

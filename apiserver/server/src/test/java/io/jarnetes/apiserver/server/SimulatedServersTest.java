@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.tests.support.Eventually;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -15,6 +16,8 @@ class SimulatedServersTest {
     private static final Map<String, String> HEADERS =
             Map.of("Authorization", "Bearer admin", "Content-Type", "application/json");
     private static final String SPACE = "/api/v1/namespaces/default/";
+    private static final String CONFIGURATIONS =
+            "/apis/admissionregistration.k8s.io/v1/%swebhookconfigurations";
 
     @TempDir Path dir;
 
@@ -49,39 +52,98 @@ class SimulatedServersTest {
                 });
     }
 
+    private static void register(ServedClient client, String kind, String service) {
+        create(
+                client,
+                CONFIGURATIONS.formatted(kind),
+                """
+                {"metadata": {"name": "policy"}, "webhooks": [{"name": "%s.example.com",
+                 "clientConfig": {"service": {"name": "%s", "namespace": "default", "path": "/check"}},
+                 "sideEffects": "None", "admissionReviewVersions": ["v1"],
+                 "rules": [{"operations": ["CREATE"], "apiGroups": [""],
+                            "apiVersions": ["v1"], "resources": ["podtemplates"]}]}]}
+                """
+                        .formatted(kind, service));
+    }
+
+    private static void patch(ServedClient client, String kind, String patch) throws Exception {
+        Map<String, String> headers = new HashMap<>(HEADERS);
+        headers.put("Content-Type", "application/strategic-merge-patch+json");
+        ServedClient.Reply reply =
+                client.call("PATCH", CONFIGURATIONS.formatted(kind) + "/policy", headers, patch);
+        assertThat(reply.status()).as(reply.body()).isEqualTo(200);
+    }
+
+    /** Waits until a checked write gets this status, and this text in its body or warning. */
+    private static void awaitWrite(ServedClient client, int status, String text) {
+        String body =
+                """
+                {"metadata": {"generateName": "a"},
+                 "template": {"spec": {"containers": [{"name": "c", "image": "i"}]}}}
+                """;
+        Eventually.until(
+                status + " with " + text,
+                () -> {
+                    ServedClient.Reply reply =
+                            client.call("POST", SPACE + "podtemplates", HEADERS, body);
+                    String said = reply.body() + reply.headers().getOrDefault("warning", "");
+                    return reply.status() == status && said.replace("\\\"", "'").contains(text);
+                });
+    }
+
     @Test
-    void simulatedWebhooksAreSkippedWithAWarning() throws Exception {
+    void simulatedWebhooksObeyTheirFailurePolicyUntilTheyAreAnnotated() throws Exception {
         try (ServedApi api = new ServedApi(dir, "--simulated-nodes=node-0");
                 ServedClient client = new ServedClient(api.url())) {
             for (List<String> each : SERVICE) {
                 create(client, each.getFirst(), each.getLast());
             }
+            String why = "the pods of service 'hook' are simulated and run no server";
+            String skip =
+                    "{\"metadata\": {\"annotations\": {\"jarnetes.io/skip-webhooks\": \"%s\"}}}";
+            for (String kind : List.of("mutating", "validating")) {
+                register(client, kind, "hook");
+                String refusal =
+                        ("Internal error occurred: failed calling webhook '%1$s.example.com': failed"
+                                        + " to call webhook: Post"
+                                        + " 'https://hook.default.svc:443/check?timeout=10s': %2$s. Starting"
+                                        + " with --kube-apiserver-arg=skip-simulated-webhooks=true"
+                                        + " skips all such webhooks. To skip only this configuration,"
+                                        + " run: kubectl annotate --overwrite %1$swebhookconfiguration"
+                                        + " policy jarnetes.io/skip-webhooks=true\"")
+                                .formatted(kind, why);
+                String skipped = "'" + kind + ".example.com' was skipped: " + why;
+                awaitWrite(client, 500, refusal);
+                patch(client, kind, skip.formatted("true"));
+                awaitWrite(client, 201, skipped);
+                patch(client, kind, skip.formatted("false"));
+                awaitWrite(client, 500, refusal);
+                patch(
+                        client,
+                        kind,
+                        "{\"webhooks\": [{\"name\": \"%s.example.com\", \"failurePolicy\": \"Ignore\"}]}"
+                                .formatted(kind));
+                awaitWrite(client, 201, skipped);
+            }
+        }
+    }
+
+    @Test
+    void theFlagSkipsAWebhookBeforeItHasPodsButNotWithoutItsService() throws Exception {
+        try (ServedApi api =
+                        new ServedApi(
+                                dir, "--simulated-nodes=node-0", "--skip-simulated-webhooks=true");
+                ServedClient client = new ServedClient(api.url())) {
+            register(client, "validating", "new");
+            awaitWrite(client, 500, "service 'new' not found\"");
             create(
                     client,
-                    "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations",
+                    SPACE + "services",
                     """
-                    {"metadata": {"name": "v"}, "webhooks": [{"name": "v.example.com",
-                     "clientConfig": {"service": {"name": "hook", "namespace": "default"}},
-                     "sideEffects": "None", "admissionReviewVersions": ["v1"],
-                     "rules": [{"operations": ["CREATE"], "apiGroups": [""],
-                                "apiVersions": ["v1"], "resources": ["configmaps"]}]}]}
+                    {"metadata": {"name": "new"},
+                     "spec": {"selector": {"a": "b"}, "ports": [{"port": 443}]}}
                     """);
-            Eventually.until(
-                    "a warning",
-                    () -> {
-                        ServedClient.Reply reply =
-                                client.call(
-                                        "POST",
-                                        SPACE + "configmaps",
-                                        HEADERS,
-                                        "{\"metadata\":{\"generateName\":\"a\"}}");
-                        assertThat(reply.status()).as(reply.body()).isEqualTo(201);
-                        return reply.headers()
-                                .getOrDefault("warning", "")
-                                .contains(
-                                        "v.example.com\\\" was skipped: the pods of service"
-                                                + " \\\"hook\\\" are simulated and run no server");
-                    });
+            awaitWrite(client, 201, "was skipped: no endpoints available for service 'new'");
         }
     }
 

@@ -245,16 +245,17 @@ final class AvailabilityChecks implements AutoCloseable {
                     api.version(), RemoteResources.read(api.version(), answer.read(MAX_BYTES)));
             openApi(api);
             return PASSED;
-        } catch (SimulatedServerException e) {
-            // The API counts as available, because no namespace can be deleted while any API is
-            // unavailable.
-            resources.put(api.version(), List.of());
-            boolean replaced = api.version().equals(fallback);
-            return new Finding(
-                    "True",
-                    RemoteApi.SIMULATED,
-                    e.getMessage() + (replaced ? "" : ", so this API has no resources"));
         } catch (IOException e) {
+            if (e instanceof SimulatedServerException simulated && simulated.isReady()) {
+                // The API counts as available, because no namespace can be deleted while any API is
+                // unavailable.
+                resources.put(api.version(), List.of());
+                boolean replaced = api.version().equals(fallback);
+                return new Finding(
+                        "True",
+                        RemoteApi.SIMULATED,
+                        e.getMessage() + (replaced ? "" : ", so this API has no resources"));
+            }
             return Finding.bad(
                     "FailedDiscoveryCheck",
                     "failing or missing response from "

@@ -45,10 +45,12 @@ record ConversionHook(JsonNode configuration, HookClients clients) {
         try {
             converted = ask(sent, to);
         } catch (HookException e) {
+            String text = about + " failed: " + e.getMessage();
             if (e.whySimulated().isPresent()) {
-                RequestListener.current().unconverted(from.kind());
+                RequestListener.current().simulated("the conversion webhook for " + from.kind());
+                text += ". Use the CRD's storage version, or real workers";
             }
-            throw ApiException.unclassified(about + " failed: " + e.getMessage());
+            throw ApiException.unclassified(text);
         }
         if (converted.size() != sent.size()) {
             throw ApiException.unclassified(

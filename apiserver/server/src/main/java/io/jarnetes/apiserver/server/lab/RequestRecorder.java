@@ -77,8 +77,8 @@ final class RequestRecorder extends RequestTrace {
     }
 
     @Override
-    public void unconverted(String kind) {
-        missing("the conversion webhook for " + kind + " has only simulated Pods" + REDIRECT);
+    public void simulated(String webhook) {
+        missing(webhook + " has only simulated Pods" + REDIRECT);
     }
 
     @Override

@@ -7,7 +7,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The flags {@code --kubelet-*}, {@code --simulated-nodes} and {@code --missing-addons}.
+ * The flags {@code --kubelet-*}, {@code --simulated-nodes}, {@code --skip-simulated-webhooks} and
+ * {@code --missing-addons}.
  *
  * @param authority of kubelets' certificates; null accepts any certificate, as upstream does
  * @param addressTypes the kinds of a Node's addresses, best first
@@ -22,6 +23,7 @@ public record KubeletConfig(
         int port,
         Duration timeout,
         Set<String> simulatedNodes,
+        boolean skipSimulatedWebhooks,
         Set<String> missingAddons) {
 
     /** Upstream's default. */

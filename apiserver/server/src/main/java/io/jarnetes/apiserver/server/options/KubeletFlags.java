@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.options;
 import io.jarnetes.apiserver.server.nodes.KubeletConfig;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
+import io.jarnetes.kubemodel.simulated.WebhookSkip;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -17,6 +18,7 @@ final class KubeletFlags {
     private final Flag<Integer> port;
     private final Flag<Duration> timeout;
     private final Flag<List<String>> simulatedNodes;
+    private final Flag<Boolean> skipSimulatedWebhooks;
     private final Flag<List<String>> missingAddons;
 
     KubeletFlags(Flags flags) {
@@ -29,6 +31,7 @@ final class KubeletFlags {
         // Upstream's help says 5 s, but it doesn't use the flag, and dials for 30 s.
         timeout = flags.duration("kubelet-timeout", Duration.ofSeconds(30), "");
         simulatedNodes = flags.strings("simulated-nodes", List.of(), "");
+        skipSimulatedWebhooks = flags.bool(WebhookSkip.FLAG, false, "");
         missingAddons = flags.strings("missing-addons", List.of(), "");
     }
 
@@ -61,6 +64,7 @@ final class KubeletFlags {
                 port.get(),
                 timeout.get(),
                 Set.copyOf(simulatedNodes.get()),
+                skipSimulatedWebhooks.get(),
                 Set.copyOf(missingAddons.get()));
     }
 }

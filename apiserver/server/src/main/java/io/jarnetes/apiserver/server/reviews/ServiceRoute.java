@@ -2,7 +2,11 @@ package io.jarnetes.apiserver.server.reviews;
 
 import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.apiserver.server.nodes.NodeRoutes;
+import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.LabelSelector;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.objects.Pod;
+import io.jarnetes.kubemodel.simulated.RequiredObject;
 import io.jarnetes.net.client.RemoteServer;
 import io.jarnetes.text.GoQuote;
 import java.io.IOException;
@@ -10,6 +14,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -40,7 +45,7 @@ record ServiceRoute(
     @Override
     public RemoteServer.Way way() throws IOException {
         ObjectNode service =
-                listers.get("", "services", namespace, name)
+                listers.find("", "services", namespace, name)
                         .orElseThrow(() ->
                                 new IOException("service " + GoQuote.of(name) + " not found"));
         if (Trees.text(service, "spec", "type").equals("ExternalName")) {
@@ -54,6 +59,9 @@ record ServiceRoute(
                 endpoints(slice, portName, ready);
             }
         }
+        if (ready.isEmpty()) {
+            throw noEndpoints(service);
+        }
         List<Endpoint> real = callable(ready);
         Endpoint chosen = real.get(random.nextInt(real.size()));
         return nodes.toPod(
@@ -61,14 +69,42 @@ record ServiceRoute(
                 new InetSocketAddress(InetAddress.ofLiteral(chosen.address), chosen.port));
     }
 
-    private List<Endpoint> callable(List<Endpoint> ready) throws IOException {
-        if (ready.isEmpty()) {
-            throw new IOException("no endpoints available for service " + GoQuote.of(name));
+    /** Upstream's error. It also says if waiting is useless, because the pods run no server. */
+    private IOException noEndpoints(ObjectNode service) {
+        String text = "no endpoints available for service " + GoQuote.of(name);
+        JsonNode labels = Trees.at(service, "spec", "selector");
+        if (labels.isEmpty() || !nodes.config().simulatesWorkloads()) {
+            return new IOException(text);
         }
+        LabelSelector selector = LabelSelector.ofLabels(labels);
+        List<Pod> pods =
+                listers.list("", "pods", namespace).stream()
+                        .map(tree -> new Pod(KubeObject.of(tree)))
+                        .filter(pod -> pod.active() && selector.matches(pod))
+                        .toList();
+        if (pods.stream().anyMatch(pod -> pod.bound() && !nodes.isSimulated(pod.nodeName()))) {
+            return new IOException(text);
+        }
+        String waits = pods.stream().findFirst().flatMap(this::waitsFor).orElse("");
+        return new SimulatedServerException(
+                text + ": " + waits + "pods are simulated here and run no server", false);
+    }
+
+    private Optional<String> waitsFor(Pod pod) {
+        return RequiredObject.of(pod).stream()
+                .filter(each -> listers.get("", each.resource(), namespace, each.name()).isEmpty())
+                .findFirst()
+                .map(each ->
+                        "its pod waits for the %s %s, but "
+                                .formatted(each.kind(), GoQuote.of(each.name())));
+    }
+
+    private List<Endpoint> callable(List<Endpoint> ready) throws IOException {
         List<Endpoint> real = ready.stream().filter(each -> !nodes.isSimulated(each.node)).toList();
         if (real.isEmpty()) {
             throw new SimulatedServerException(
-                    "the pods of service " + GoQuote.of(name) + " are simulated and run no server");
+                    "the pods of service " + GoQuote.of(name) + " are simulated and run no server",
+                    true);
         }
         List<Endpoint> callable = real.stream().filter(each -> !madeUp(each)).toList();
         if (callable.isEmpty()) {

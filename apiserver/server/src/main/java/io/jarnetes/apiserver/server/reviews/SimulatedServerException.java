@@ -2,12 +2,20 @@ package io.jarnetes.apiserver.server.reviews;
 
 import java.io.IOException;
 
-/** All pods behind a Service are simulated, so no server can ever respond. */
+/** Only simulated pods can be behind a Service, so no server can ever respond. */
 public final class SimulatedServerException extends IOException {
 
     private static final long serialVersionUID = 1;
 
-    SimulatedServerException(String message) {
+    private final boolean ready;
+
+    SimulatedServerException(String message, boolean ready) {
         super(message);
+        this.ready = ready;
+    }
+
+    /** Whether the Service has ready endpoints. */
+    public boolean isReady() {
+        return ready;
     }
 }

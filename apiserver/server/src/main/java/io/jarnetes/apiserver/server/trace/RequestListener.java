@@ -58,8 +58,12 @@ public class RequestListener {
      */
     public void skipped(String webhook, String why) {}
 
-    /** The request needs a conversion webhook whose Pods are simulated. */
-    public void unconverted(String kind) {}
+    /**
+     * The request fails, because it needs a webhook whose Pods are simulated.
+     *
+     * @param webhook such as "the conversion webhook for Widget"
+     */
+    public void simulated(String webhook) {}
 
     /** The call of a webhook with the failure policy Ignore has failed. */
     public void failedOpen(String webhook, String error) {}

@@ -23,6 +23,7 @@ public final class TestNodes {
                         10250,
                         Duration.ofSeconds(30),
                         Set.of(simulated),
+                        false,
                         Set.of());
         return new NodeRoutes(
                 listers, config, new KubeletTls(config, () -> null), false, WorkerAdvice.LAB);

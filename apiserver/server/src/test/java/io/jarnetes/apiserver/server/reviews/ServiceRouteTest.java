@@ -107,6 +107,38 @@ class ServiceRouteTest {
     }
 
     @Test
+    void withoutEndpointsOnlyAServiceThatCanHaveNoRealPodIsSimulated() {
+        listers.add(
+                "",
+                "services",
+                "{'metadata':{'name':'op','namespace':'ns'},'spec':{'selector':{'a':'b'},'ports':[{'port':443}]}}");
+        String upstream = "no endpoints available for service \"op\"";
+        assertThatThrownBy(() -> route("op", 443).find())
+                .isInstanceOf(SimulatedServerException.class)
+                .hasMessage(upstream + ": pods are simulated here and run no server");
+        ServiceRoute onWorkers =
+                new ServiceRoute(
+                        listers, TestNodes.routes(listers), "ns", "op", 443, new Random(1));
+        assertThatThrownBy(onWorkers::find).hasMessage(upstream);
+
+        String pod =
+                """
+                {'metadata':{'name':'p','namespace':'ns','labels':{'a':'b'}},'spec':{'nodeName':'NODE',
+                 'containers':[{'name':'c','volumeMounts':[{'name':'o'},{'name':'v'}]}],
+                 'volumes':[{'name':'u','secret':{'secretName':'unmounted'}},
+                   {'name':'o','secret':{'secretName':'optional','optional':true}},
+                   {'name':'v','secret':{'secretName':'cert'}}]}}
+                """;
+        listers.add("", "pods", pod.replace("NODE", "node-0"));
+        assertThatThrownBy(() -> route("op", 443).find())
+                .hasMessageStartingWith(upstream + ": its pod waits for the Secret \"cert\", but");
+        listers.add("", "pods", pod.replace("NODE", "worker"));
+        assertThatThrownBy(() -> route("op", 443).find())
+                .isExactlyInstanceOf(IOException.class)
+                .hasMessage(upstream);
+    }
+
+    @Test
     void aNodeCannotDeclareItselfSimulated() throws IOException {
         listers.add(
                 "",

@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.admission.webhooks;
 import io.jarnetes.apiserver.server.admission.matching.Criteria;
 import io.jarnetes.apiserver.server.admission.matching.MatchConditions;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.simulated.WebhookSkip;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param configuration the name of the object that contains it
  * @param id unique among all webhooks
  * @param failsOpen whether requests go on when it can't be called (failurePolicy Ignore)
+ * @param skipSimulated whether its configuration lets requests go on if its pods are simulated
  * @param reinvoked whether it is called again when others have changed the object after it
  * @param reviewVersions that it understands, in order of preference
  */
@@ -26,6 +28,7 @@ record Webhook(
         Criteria criteria,
         MatchConditions conditions,
         boolean failsOpen,
+        boolean skipSimulated,
         boolean reinvoked,
         String sideEffects,
         Duration timeout,
@@ -48,6 +51,7 @@ record Webhook(
                             Criteria.ofWebhook(each),
                             MatchConditions.read(each),
                             Trees.text(each, "failurePolicy").equals("Ignore"),
+                            WebhookSkip.isAnnotated(configuration),
                             Trees.text(each, "reinvocationPolicy").equals("IfNeeded"),
                             Trees.text(each, "sideEffects"),
                             Duration.ofSeconds(Trees.number(each, USUAL_SECONDS, "timeoutSeconds")),

@@ -10,12 +10,18 @@ import io.jarnetes.apiserver.server.reviews.HookException;
 import io.jarnetes.apiserver.server.trace.RequestListener;
 import io.jarnetes.apiserver.server.trace.WaitTime;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.simulated.WebhookSkip;
 import io.jarnetes.text.GoQuote;
+import io.jarnetes.text.Shell;
 import java.util.UUID;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Asks one webhook about one request. */
-record WebhookCall(HookClients clients, TreeCodec codec) {
+/**
+ * Asks one webhook about one request.
+ *
+ * @param skipSimulated whether requests pass all webhooks whose pods are simulated
+ */
+record WebhookCall(HookClients clients, TreeCodec codec, boolean skipSimulated) {
 
     /**
      * The webhook's response, which allows the request.
@@ -64,10 +70,7 @@ record WebhookCall(HookClients clients, TreeCodec codec) {
         try {
             answer = client.ask(review.kind(), review.body(), webhook.timeout());
         } catch (HookException e) {
-            return e.whySimulated()
-                    .map(why -> passedOver(webhook, attributes, why))
-                    .orElseThrow(
-                            () -> failed(webhook, "failed to call webhook: " + e.getMessage()));
+            return unanswered(webhook, attributes, mutating, e);
         } finally {
             WaitTime.waitedSince(start);
         }
@@ -79,17 +82,36 @@ record WebhookCall(HookClients clients, TreeCodec codec) {
     }
 
     /**
-     * Lets a request pass, with a warning, because the webhook's own pods are only simulated. Its
-     * failure policy isn't followed: most operators bring such a webhook, and nobody could create
-     * the objects that it checks.
+     * Lets a request pass a webhook in simulated pods if the user has asked for that.
+     *
+     * @throws HookException otherwise, so that the failure policy decides
      */
-    private static ObjectNode passedOver(
-            Webhook webhook, AdmissionAttributes attributes, String why) {
-        attributes
-                .warnings()
-                .accept("admission webhook " + GoQuote.of(webhook.name()) + " was skipped: " + why);
+    private ObjectNode unanswered(
+            Webhook webhook, AdmissionAttributes attributes, boolean mutating, HookException e)
+            throws HookException {
+        String error = "failed to call webhook: " + e.getMessage();
+        String why = e.whySimulated().orElseThrow(() -> failed(webhook, error));
+        String name = "admission webhook " + GoQuote.of(webhook.name());
+        boolean skipped = skipSimulated || webhook.skipSimulated();
+        if (!skipped && !webhook.failsOpen()) {
+            RequestListener.current().simulated("the " + name);
+            throw failed(webhook, error + ". " + howToSkip(webhook, mutating));
+        }
+        attributes.warnings().accept(name + " was skipped: " + why);
+        if (!skipped) {
+            throw failed(webhook, error);
+        }
         RequestListener.current().skipped(webhook.name(), why);
         return Trees.object().put("allowed", true);
+    }
+
+    /** The command comes last, so that it can be copied up to the end of the line. */
+    private static String howToSkip(Webhook webhook, boolean mutating) {
+        String kind = (mutating ? "mutating" : "validating") + "webhookconfiguration";
+        return "Starting with --kube-apiserver-arg="
+                + WebhookSkip.FLAG
+                + "=true skips all such webhooks. To skip only this configuration, run: kubectl "
+                + Shell.line(WebhookSkip.kubectl(kind, webhook.configuration()));
     }
 
     static HookException failed(Webhook webhook, String why) {

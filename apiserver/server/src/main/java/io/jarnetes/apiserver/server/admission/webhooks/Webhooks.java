@@ -61,20 +61,22 @@ public final class Webhooks {
      * MutatingAdmissionWebhook.
      *
      * @param clients with the credentials that are configured for this plugin
+     * @param skipSimulated whether requests pass all webhooks whose pods are simulated
      */
-    public AdmissionPlugin mutating(HookClients clients) {
+    public AdmissionPlugin mutating(HookClients clients, boolean skipSimulated) {
         return new MutatingWebhooks(
                 mutating,
                 matcher,
                 selected,
-                new WebhookCall(clients, codec),
+                new WebhookCall(clients, codec, skipSimulated),
                 new PatchedObject(codec, defaulting),
                 log);
     }
 
     /** ValidatingAdmissionWebhook. */
-    public AdmissionPlugin validating(HookClients clients) {
-        return new ValidatingWebhooks(validating, selected, new WebhookCall(clients, codec), log);
+    public AdmissionPlugin validating(HookClients clients, boolean skipSimulated) {
+        return new ValidatingWebhooks(
+                validating, selected, new WebhookCall(clients, codec, skipSimulated), log);
     }
 
     /** The webhooks that may have to be called for a request. */

@@ -77,7 +77,7 @@ class WebhooksTest {
                         null,
                         null);
         try (HookClients clients = clients()) {
-            WebhookCall call = new WebhookCall(clients, TreeCodec.of(Schema.builtIn()));
+            WebhookCall call = new WebhookCall(clients, TreeCodec.of(Schema.builtIn()), false);
             assertThatThrownBy(() -> call.ask(webhook, request, false))
                     .hasMessage("admission webhook \"w\" does not support dry run");
         }
