@@ -35,9 +35,9 @@ public record ComponentOptions(boolean apiOnly, Map<String, List<String>> args, 
         args = Map.copyOf(given);
     }
 
-    /** Options without checks of Pods. */
+    /** Options with nodes that check Pods. */
     public ComponentOptions(boolean apiOnly, Map<String, List<String>> args) {
-        this(apiOnly, args, false);
+        this(apiOnly, args, true);
     }
 
     public List<String> args(String program) {

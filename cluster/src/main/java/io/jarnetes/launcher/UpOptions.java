@@ -215,7 +215,7 @@ public record UpOptions(
         return TEN_THOUSANDS.stream().limit(members).map(digit -> digit * 10_000 + first).toList();
     }
 
-    /** The options of {@code up --check-pods=false}; see {@link #withCheckedPods}. */
+    /** The options of {@code up} without flags. */
     public static UpOptions usual(Path dataDir) {
         return new UpOptions(
                 dataDir,
@@ -261,9 +261,15 @@ public record UpOptions(
         return copy(null, chosen.apiOnly() ? 0 : nodes, insecureEtcd, temporary, workers, chosen);
     }
 
-    /** The same options with nodes that check Pods, as those of {@code up} do. */
+    /** The same options with nodes that check Pods, which is the default. */
     public UpOptions withCheckedPods() {
-        return withComponents(new ComponentOptions(components.apiOnly(), components.args(), true));
+        return withCheckedPods(true);
+    }
+
+    /** With false, Pods become ready whatever they refer to or run. */
+    public UpOptions withCheckedPods(boolean checks) {
+        return withComponents(
+                new ComponentOptions(components.apiOnly(), components.args(), checks));
     }
 
     /** Where the API server listens. Real workers must reach it, but not etcd. */

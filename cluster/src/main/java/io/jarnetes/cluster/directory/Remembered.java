@@ -255,7 +255,7 @@ public final class Remembered {
         return new ComponentOptions(
                 Boolean.parseBoolean(values.getProperty(API_ONLY)),
                 args,
-                Boolean.parseBoolean(values.getProperty(CHECK_PODS)));
+                Boolean.parseBoolean(values.getProperty(CHECK_PODS, "true")));
     }
 
     private void setComponents(ComponentOptions components) {

@@ -56,8 +56,7 @@ final class StartFlags {
      * @param all the result of {@link #of}
      */
     static List<String> toRepeat(UpOptions options, List<String> all) {
-        List<String> defaults =
-                of(UpOptions.usual(options.dataDir()).withCheckedPods(), List.of(), List.of());
+        List<String> defaults = of(UpOptions.usual(options.dataDir()), List.of(), List.of());
         List<String> flags = new ArrayList<>(all);
         // The default number of nodes depends on how the cluster began.
         flags.removeIf(flag -> defaults.contains(flag) && !flag.startsWith("--nodes="));

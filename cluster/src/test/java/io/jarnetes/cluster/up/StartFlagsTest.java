@@ -40,7 +40,7 @@ class StartFlagsTest {
                 .doesNotContain("hunter2");
         assertThat(after(UpOptions.ephemeral(Path.of("data")), USUAL))
                 .contains("--ephemeral-ports", "--apiserver-port=6443");
-        assertThat(after(USUAL, USUAL.withCheckedPods())).contains("--check-pods=true");
+        assertThat(after(USUAL, USUAL.withCheckedPods(false))).contains("--check-pods=false");
         assertThat(StartFlags.of(USUAL, List.of("app"), List.of()))
                 .contains("--missing-images=app");
         Extension tool =
@@ -55,12 +55,12 @@ class StartFlagsTest {
 
     @Test
     void aRepeatedStartKeepsItsFlagsInAnyFolder() {
-        assertThat(repeated(etcd("log-level=debug", "--cert-file=my.crt").withCheckedPods()))
+        assertThat(repeated(etcd("log-level=debug", "--cert-file=my.crt")))
                 .containsExactly(
                         "--nodes=2",
                         "--etcd-arg=log-level=debug",
                         "--etcd-arg=cert-file=" + Path.of("my.crt").toAbsolutePath());
-        assertThat(repeated(UpOptions.ephemeral(Path.of("data"))))
+        assertThat(repeated(UpOptions.ephemeral(Path.of("data")).withCheckedPods(false)))
                 .contains("--ephemeral-ports", "--check-pods=false");
         assertThat(repeated(etcd("discovery-password=hunter2"))).isEmpty();
     }

@@ -130,10 +130,7 @@ public final class UpCommand extends OwnCommand {
             boolean runs = DirectoryLock.isHeld(dir);
             UpOptions options =
                     optionFlags.options(
-                            dir,
-                            runs ? remembered.lastStart() : usual(remembered, dir),
-                            runs,
-                            temporary.get());
+                            dir, runs ? remembered.lastStart() : usual(remembered, dir), runs);
             List<String> images =
                     optionFlags.missingImages(runs ? remembered.missingImages() : List.of());
             PrintedCommands printed =
@@ -149,8 +146,7 @@ public final class UpCommand extends OwnCommand {
             printed.notes().forEach(invocation.err()::println);
             return 0;
         }
-        UpOptions options =
-                optionFlags.options(dir, usual(remembered, dir), false, temporary.get());
+        UpOptions options = optionFlags.options(dir, usual(remembered, dir), false);
         // This comes before --detach, which may stop an earlier process.
         if (!from.get().isEmpty() && !inLab && OneCluster.hasData(dir)) {
             throw new UserException(
@@ -181,9 +177,7 @@ public final class UpCommand extends OwnCommand {
         }
         try (SavedCluster saved = saved(dir, remembered, inLab, invocation)) {
             if (saved != null) {
-                options =
-                        optionFlags.options(
-                                dir, saved.over(usual(remembered, dir)), false, temporary.get());
+                options = optionFlags.options(dir, saved.over(usual(remembered, dir)), false);
             }
             return temporary.get()
                     ? upTemporary(options, inLab, saved, console, invocation)

@@ -103,8 +103,8 @@ final class UpFlags {
                 flags.bool(
                         "check-pods",
                         true,
-                        "Have simulated nodes check Pods as a kubelet does. If false, which is the"
-                                + " default with --temporary, Pods become ready whatever they refer to or run.");
+                        "Have simulated nodes check Pods as a kubelet does. If false, Pods"
+                                + " become ready whatever they refer to or run.");
         missingImages =
                 flags.strings(
                         "missing-images",
@@ -133,7 +133,7 @@ final class UpFlags {
      * @param running whether {@code before} belongs to a running control plane, whose ports are
      *     known
      */
-    UpOptions options(Path dir, UpOptions before, boolean running, boolean temporary) {
+    UpOptions options(Path dir, UpOptions before, boolean running) {
         if (!MEDIA_TYPES.contains(mediaType.get())) {
             throw new UserException(
                     "--storage-media-type %s: must be %s"
@@ -141,12 +141,11 @@ final class UpFlags {
         }
         BindAddress.of(bindAddress.get());
         Hosts.checkSans(sans.get());
-        boolean checks = running ? before.components().checkPods() : !temporary;
         boolean free = ephemeral.get() && !running;
         UpOptions usual =
                 before.withMembers(chosen(members, before.members()))
                         .withWorkers(workers.options(before.workers()))
-                        .withComponents(components(before.components(), checks));
+                        .withComponents(components(before.components()));
         return new UpOptions(
                 dir,
                 usual.members(),
@@ -177,10 +176,10 @@ final class UpFlags {
         return ports.stream().map(String::valueOf).toList();
     }
 
-    private ComponentOptions components(ComponentOptions before, boolean checks) {
+    private ComponentOptions components(ComponentOptions before) {
         Map<String, List<String>> given = new HashMap<>();
         args.forEach((program, flag) -> given.put(program, chosen(flag, before.args(program))));
         return new ComponentOptions(
-                chosen(apiOnly, before.apiOnly()), given, chosen(checkPods, checks));
+                chosen(apiOnly, before.apiOnly()), given, chosen(checkPods, before.checkPods()));
     }
 }

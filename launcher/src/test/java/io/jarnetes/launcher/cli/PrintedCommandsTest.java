@@ -98,12 +98,12 @@ class PrintedCommandsTest {
     }
 
     @Test
-    void podsAreCheckedExceptInTemporaryControlPlanes() throws Exception {
+    void podsAreCheckedUnlessAFlagSaysOtherwise() throws Exception {
         String off = "--check-pods=false";
         assertThat(words("node")).isNotEmpty().doesNotContain(off);
         assertThat(words("node", off)).contains(off);
-        assertThat(words("node", "--temporary")).contains(off);
-        assertThat(words("node", "--temporary", "--check-pods")).doesNotContain(off);
+        assertThat(words("node", "--temporary")).doesNotContain(off);
+        assertThat(words("node", "--temporary", off)).contains(off);
     }
 
     @Test

@@ -46,9 +46,7 @@ record ClusterSettings(
         if (apiOnly) {
             words.add("--api-only");
         }
-        if (checkPods) {
-            words.add("--check-pods");
-        }
+        words.add("--check-pods=" + checkPods);
         EmulatedVersion.of(this)
                 .ifPresent(
                         version -> words.add("--kube-apiserver-arg=emulated-version=" + version));

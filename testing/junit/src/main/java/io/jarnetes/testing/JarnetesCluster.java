@@ -364,7 +364,7 @@ public final class JarnetesCluster implements AutoCloseable {
         private int members = ClusterSettings.MEMBERS;
         private int nodes = ClusterSettings.NODES;
         private boolean apiOnly;
-        private boolean checkPods;
+        private boolean checkPods = true;
         private final List<String> load = new ArrayList<>();
         private final List<String> flags = new ArrayList<>();
 
@@ -388,9 +388,14 @@ public final class JarnetesCluster implements AutoCloseable {
             return this;
         }
 
-        /** Has the nodes check Pods as a kubelet does; see {@link JarnetesTest#checkPods}. */
+        /** Has the nodes check Pods as a kubelet does, which is the default. */
         public Builder checkPods() {
-            checkPods = true;
+            return checkPods(true);
+        }
+
+        /** Whether the nodes check Pods; see {@link JarnetesTest#checkPods}. */
+        public Builder checkPods(boolean checks) {
+            checkPods = checks;
             return this;
         }
 

@@ -57,9 +57,9 @@ public @interface JarnetesTest {
     /**
      * Whether the simulated nodes check Pods as a kubelet does. A Pod then waits for a missing
      * ConfigMap, a Job that runs {@code exit 1} fails, crashes back off, and autoscalers get
-     * metrics. By default, Pods become ready whatever they refer to or run.
+     * metrics. If false, Pods become ready whatever they refer to or run.
      */
-    boolean checkPods() default false;
+    boolean checkPods() default true;
 
     /**
      * YAML or JSON files, or folders of them, on the class path or on disk, with Kubernetes objects

@@ -60,9 +60,9 @@ class ComponentsTest {
 
     @ParameterizedTest
     @CsvSource({"false, Running", "true, Failed"})
-    void podsAreCheckedOnlyOnRequest(boolean checks, String phase) {
+    void podsAreCheckedByDefault(boolean checks, String phase) {
         JarnetesCluster.Builder builder = JarnetesCluster.builder();
-        try (JarnetesCluster cluster = (checks ? builder.checkPods() : builder).start()) {
+        try (JarnetesCluster cluster = (checks ? builder : builder.checkPods(false)).start()) {
             KubernetesClient client = cluster.client();
             Pod pod =
                     client.run()

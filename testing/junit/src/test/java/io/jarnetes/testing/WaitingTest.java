@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WaitingTest {
 
     private static final JarnetesCluster CLUSTER =
-            JarnetesCluster.builder().checkPods().load("shop-operator/crds").start();
+            JarnetesCluster.builder().load("shop-operator/crds").start();
 
     private final KubernetesClient client = CLUSTER.client();
 

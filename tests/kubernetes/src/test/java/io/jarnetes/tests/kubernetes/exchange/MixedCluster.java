@@ -65,7 +65,10 @@ final class MixedCluster implements AutoCloseable {
                         false,
                         storageMediaType,
                         0);
-        ours = ControlPlane.start(options.withTemporaryData(), Progress.silent());
+        // These tests compare stored objects, so a Pod must not depend on those that they delete.
+        ours =
+                ControlPlane.start(
+                        options.withTemporaryData().withCheckedPods(false), Progress.silent());
         try {
             tools = Tools.ofUp(ours.kubeconfig()).patient();
             printed = Printed.of(dir, data);
