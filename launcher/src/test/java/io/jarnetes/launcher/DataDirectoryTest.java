@@ -11,6 +11,7 @@ import io.jarnetes.launcher.cli.EnvCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -43,6 +44,33 @@ class DataDirectoryTest {
             assertThat(env().output()).isEqualTo("export KUBECONFIG=/new\n");
         }
         assertThatThrownBy(this::env).hasMessageStartingWith("no control plane is ready on");
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void newAndExistingDirectoriesAreClosedToOtherUsers() throws IOException {
+        Path data = dir.resolve("course/data");
+        DataDirectory.open(data).close();
+        assertThat(mode(data)).isEqualTo("rwx------");
+        assertThat(mode(data.resolveSibling("")))
+                .isEqualTo(mode(Files.createDirectory(dir.resolve("usual"))));
+
+        Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwxrwxr-x"));
+        DataDirectory.open(data).close();
+        assertThat(mode(data)).isEqualTo("rwx------");
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aRefusedDirectoryKeepsItsMode() throws IOException {
+        Files.writeString(dir.resolve("thesis.txt"), "mine");
+        Files.setPosixFilePermissions(dir, PosixFilePermissions.fromString("rwxr-xr-x"));
+        assertThatThrownBy(() -> DataDirectory.open(dir)).hasMessageContaining("thesis.txt");
+        assertThat(mode(dir)).isEqualTo("rwxr-xr-x");
+    }
+
+    private static String mode(Path file) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
     }
 
     @Test

@@ -4,7 +4,9 @@ import io.jarnetes.cluster.manifests.Manifests;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Folders;
+import io.jarnetes.os.Platform;
 import java.io.IOException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,9 +57,9 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Opens and locks a directory; creates it if it is missing. Deletes the variables file of an
-     * earlier control plane, so that nobody takes the new one for ready, and finishes a restore
-     * that was killed.
+     * {@linkplain #create Creates} and locks a directory. Deletes the variables file of an earlier
+     * control plane, so that nobody takes the new one for ready, and finishes a restore that was
+     * killed.
      *
      * @throws UserException when it is in use, can't be written, or holds something else
      */
@@ -72,7 +74,7 @@ public final class DataDirectory implements AutoCloseable {
         }
         boolean made = !Files.exists(dir);
         try {
-            Files.createDirectories(dir);
+            create(dir);
         } catch (FileAlreadyExistsException e) {
             throw new UserException(dir + " is a file; --data-dir must name a directory", e);
         } catch (IOException e) {
@@ -90,6 +92,15 @@ public final class DataDirectory implements AutoCloseable {
         } catch (IOException e) {
             throw UserException.because("the data directory can't be used", e);
         }
+    }
+
+    /** Creates a directory if it is missing, and closes it to other users, but not its parents. */
+    public static void create(Path dir) throws IOException {
+        if (Files.notExists(dir.resolveSibling(""))) {
+            Files.createDirectories(dir.resolveSibling(""));
+        }
+        Platform.current().createPrivateDirectories(dir);
+        Platform.current().makePrivate(dir);
     }
 
     private static DataDirectory locked(Path dir, DirectoryLock lock, boolean made)
@@ -188,14 +199,14 @@ public final class DataDirectory implements AutoCloseable {
 
     /**
      * Cleans up after a first start that failed: removes everything that it created, except logs
-     * that a component has written. Files of earlier starts are never touched.
+     * that a component has written. Files of earlier starts and of the user are never touched.
      */
     public void discard() {
         if (!fresh) {
             return;
         }
         try {
-            for (Path entry : entries()) {
+            for (Path entry : CreatedFiles.in(dir, remembered.lastStart())) {
                 String name = String.valueOf(entry.getFileName());
                 if (needsCluster(name) && (made || !isJoinFolder(entry))) {
                     Folders.delete(entry);
@@ -209,14 +220,10 @@ public final class DataDirectory implements AutoCloseable {
                     Folders.deleteIfEmpty(dir);
                 }
             }
+        } catch (DirectoryNotEmptyException e) {
+            // The user has added files in the meantime.
         } catch (IOException e) {
             throw UserException.because("the files created in " + dir + " can't be deleted", e);
-        }
-    }
-
-    private List<Path> entries() throws IOException {
-        try (Stream<Path> files = Folders.list(dir)) {
-            return files.toList();
         }
     }
 

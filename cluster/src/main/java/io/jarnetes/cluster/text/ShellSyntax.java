@@ -115,6 +115,20 @@ public record ShellSyntax(UserShell shell) {
         };
     }
 
+    /**
+     * Saves a program's output in a new file that only its owner can read. On Windows, the file
+     * inherits that from its folder, which must be private.
+     */
+    public String savePrivately(String program, Path file) {
+        String save = program + " > " + quoted(file);
+        return switch (shell) {
+            case SH -> "(umask 077 && " + save + ")";
+            // fish has no subshells, and the user's own umask must stay.
+            case FISH -> "fish -c " + quoted("umask 077; " + save);
+            case POWERSHELL, CMD -> save;
+        };
+    }
+
     /** The command that runs the {@link #exports} which another command prints. */
     public String evaluate(String command) {
         return switch (shell) {

@@ -9,8 +9,11 @@ import io.jarnetes.os.UserShell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -49,6 +52,18 @@ class PromptTest {
         assertThat(prompt(UserShell.POWERSHELL).lines(commands))
                 .containsExactly(
                         "Copy-Item -LiteralPath a b; if ($?) { Copy-Item -LiteralPath c a }");
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void savedOutputIsPrivateAndTheShellKeepsItsUmask(@TempDir Path dir) throws Exception {
+        Path file = dir.resolve("it's secret");
+        String save = new ShellSyntax(UserShell.SH).savePrivately("echo sesame", file);
+        Process shell = new ProcessBuilder("sh", "-c", "umask 022; " + save + "; umask").start();
+        assertThat(shell.getInputStream()).hasContent("0022");
+        assertThat(file).hasContent("sesame");
+        assertThat(Files.getPosixFilePermissions(file))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
     @ParameterizedTest

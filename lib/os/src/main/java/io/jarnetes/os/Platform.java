@@ -51,6 +51,12 @@ public sealed interface Platform permits Unix, Windows {
      */
     void createPrivateDirectories(Path directory) throws IOException;
 
+    /**
+     * Takes all permissions on a directory from everybody but its owner. It stays as it is on a
+     * file system without permissions, and if only another user may change them.
+     */
+    void makePrivate(Path directory);
+
     /** Renames a file or directory, and replaces a file with the new name in one step. */
     void rename(Path from, Path to) throws IOException;
 

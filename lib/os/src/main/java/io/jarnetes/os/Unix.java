@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +40,18 @@ abstract sealed class Unix implements Platform permits Linux, MacOs {
     @Override
     public void createPrivateDirectories(Path directory) throws IOException {
         Files.createDirectories(directory, mode("rwx------"));
+    }
+
+    @Override
+    public void makePrivate(Path directory) {
+        try {
+            Set<PosixFilePermission> allowed = Files.getPosixFilePermissions(directory);
+            if (allowed.retainAll(PosixFilePermissions.fromString("rwx------"))) {
+                Files.setPosixFilePermissions(directory, allowed);
+            }
+        } catch (IOException e) {
+            // The files with secrets in it are private by themselves.
+        }
     }
 
     private static FileAttribute<?> mode(String letters) {

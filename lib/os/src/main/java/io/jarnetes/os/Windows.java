@@ -89,6 +89,19 @@ final class Windows implements Platform {
     }
 
     @Override
+    public void makePrivate(Path directory) {
+        try {
+            OwnerAcl acl = OwnerAcl.ofDirectory();
+            // The list names only this user, so it would lock another owner out.
+            if (Files.getOwner(directory).equals(acl.value().getFirst().principal())) {
+                acl.replace(directory);
+            }
+        } catch (IOException e) {
+            // The files with secrets in it are private by themselves.
+        }
+    }
+
+    @Override
     public void rename(Path from, Path to) throws IOException {
         for (int tries = 1; ; tries++) {
             try {

@@ -99,12 +99,11 @@ record EncryptionCheck(ClusterFacts cluster, EtcdFacts etcd, Prompt prompt) {
         // kubectl needs the repaired certificates, and a running API server loads them by itself.
         boolean repairFirst = finding.kind().equals(Kind.CERTIFICATE.id()) && rest.remove(REPAIR);
         Path copy = Remedy.newFile(seen, "secrets", "yaml");
+        String get = prompt.line(seen.kubectl("get", "secrets", "-A", "-o", "yaml"));
         String save =
-                "`%s`, then `%s > %s`"
+                "`%s`, then `%s`"
                         .formatted(
-                                prompt.connect(),
-                                prompt.line(seen.kubectl("get", "secrets", "-A", "-o", "yaml")),
-                                prompt.syntax().get().quoted(copy));
+                                prompt.connect(), prompt.syntax().get().savePrivately(get, copy));
         return List.of(
                 "only the running API server still has the encryption key, so a restart loses the Secrets. If you have the key's file, put it back as %s, and ask `status` again"
                         .formatted(files().inUse()),

@@ -14,20 +14,17 @@ enum FileKind {
     GZIP("\\x1f\\x8b\\x08", ""),
     ZIP("PK(\\x03\\x04|\\x05\\x06)", ""),
     WAL(".\\x00{6}.\\x08\\x04\\x10", ""),
-    ZSTD(
-            "\\x28\\xb5\\x2f\\xfd|[\\x50-\\x5f]\\x2a\\x4d\\x18",
-            "packed with zstd",
-            "zstd -d FILE -o unpacked"),
-    XZ("\\xfd7zXZ", "packed with xz", "xz -dc FILE > unpacked"),
-    BZIP2("BZh\\d", "packed with bzip2", "bzip2 -dc FILE > unpacked"),
-    LZ4("\\x04\\x22\\x4d\\x18", "packed with lz4", "lz4 -d FILE unpacked"),
-    SEVEN_ZIP("7z\\xbc\\xaf", "packed with 7-Zip", "7z x FILE"),
-    AGE("age-encryption|-----BEGIN AGE ", "encrypted with age", "age -d -i KEY -o decrypted FILE"),
+    ZSTD("\\x28\\xb5\\x2f\\xfd|[\\x50-\\x5f]\\x2a\\x4d\\x18", "packed with zstd", "zstd -dc FILE"),
+    XZ("\\xfd7zXZ", "packed with xz", "xz -dc FILE"),
+    BZIP2("BZh\\d", "packed with bzip2", "bzip2 -dc FILE"),
+    LZ4("\\x04\\x22\\x4d\\x18", "packed with lz4", "lz4 -dc FILE"),
+    SEVEN_ZIP("7z\\xbc\\xaf", "is packed with 7-Zip; run `7z x FILE`, and name the result"),
+    AGE("age-encryption|-----BEGIN AGE ", "encrypted with age", "age -d -i KEY FILE"),
     GPG(
             "-----BEGIN PGP MESSAGE|(\\x84.|\\x85..|\\xc1..?)[\\x03\\x06]|[\\x8c\\xc3].[\\x04-\\x06]",
             "encrypted with GnuPG",
-            "gpg -o decrypted -d FILE"),
-    OPENSSL("Salted__", "encrypted with OpenSSL", "openssl enc -d OPTIONS -in FILE -out decrypted"),
+            "gpg -d FILE"),
+    OPENSSL("Salted__", "encrypted with OpenSSL", "openssl enc -d OPTIONS -in FILE"),
     SQLITE(
             "SQLite format 3",
             "is an SQLite database, as k3s keeps without etcd, and not a backup of etcd"),
@@ -59,8 +56,9 @@ enum FileKind {
         this.refusal = refusal;
     }
 
+    /** A pipe leaves no copy of the Secrets that others could read. */
     FileKind(String start, String format, String command) {
-        this(start, "is " + format + "; run `" + command + "`, and name the result");
+        this(start, "is %s; pipe `%s` into this command, and name `-`".formatted(format, command));
     }
 
     static FileKind of(byte[] head) {

@@ -107,6 +107,7 @@ public final class ChallengeFiles {
                                             ? "holds a cluster that is not a challenge"
                                             : "is neither an empty directory nor a challenge's"));
         }
+        DataDirectory.create(dataDir);
         Files.createDirectories(folder(dataDir));
         return FileChannel.open(lock(dataDir), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     }

@@ -193,7 +193,7 @@ class DamageTest {
         assertThat(steps).as("the steps with %s in %s", wanted, lab).isNotEmpty();
         lab.connect();
         for (String step : steps) {
-            if (step.matches("kubectl .*saved-secrets.*")) {
+            if (step.matches(".*kubectl .*saved-secrets.*")) {
                 // The sentences say to wait for the API server before these steps.
                 lab.until(
                         "kubectl connects",
