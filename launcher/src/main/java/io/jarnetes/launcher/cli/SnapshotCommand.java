@@ -31,13 +31,15 @@ public final class SnapshotCommand extends OwnCommand {
 
     private static final String USAGE =
             """
-            Usage: jarnetes snapshot save [NAME|FILE] | list | restore NAME|FILE
+            Usage: jarnetes snapshot save [NAME|FILE] | share NAME|FILE | list | restore NAME|FILE
 
             Saves and restores the cluster of `up`, whether it runs or not. A NAME has no dot or
             slash, and stands for snapshots/NAME.zip in the data directory.
 
-              save      writes etcd's snapshot and the keys of its Secrets into one private file,
-                        from which `jarnetes up --from FILE` also starts a new cluster
+              save      writes a backup: etcd's snapshot, with its history, and the keys of its
+                        Secrets. An earlier snapshot of that name is renamed to NAME-old-N
+              share     writes a file for other people, without old or deleted values. They start
+                        a cluster from it with `jarnetes up --from FILE`
               list      shows the named snapshots, and the data that restores have replaced
               restore   also takes a snapshot of etcdctl, and all else that `open` reads. A
                         running control plane restarts in place, and its clients list again
@@ -59,7 +61,7 @@ public final class SnapshotCommand extends OwnCommand {
 
     @Override
     public List<String> words() {
-        return List.of("save", "list", "restore");
+        return List.of("save", "share", "list", "restore");
     }
 
     @Override
@@ -78,7 +80,8 @@ public final class SnapshotCommand extends OwnCommand {
         Path dir = OwnFlags.directory(dataDir);
         String word = words.size() > 1 ? words.getLast() : "";
         switch (verb) {
-            case "save" -> save(dir, word, invocation);
+            case "save" -> save(dir, word, true, invocation);
+            case "share" -> share(dir, word, invocation);
             case "restore" -> restore(dir, word, invocation);
             default -> list(dir, invocation);
         }
@@ -99,7 +102,15 @@ public final class SnapshotCommand extends OwnCommand {
         return DataDirectory.snapshots(dir).resolve(name + SUFFIX);
     }
 
-    private static void save(Path dir, String word, Invocation invocation) throws IOException {
+    private static void share(Path dir, String word, Invocation invocation) throws IOException {
+        if (word.isEmpty()) {
+            throw new UserException("name a file, as in `jarnetes snapshot share class.zip`");
+        }
+        save(dir, word, false, invocation);
+    }
+
+    private static void save(Path dir, String word, boolean withHistory, Invocation invocation)
+            throws IOException {
         ClusterSnapshots cluster = cluster(dir, invocation);
         Instant now = Instant.now();
         String name =
@@ -118,21 +129,23 @@ public final class SnapshotCommand extends OwnCommand {
         if (!Files.isDirectory(file.resolveSibling(""))) {
             throw new UserException(file + " can't be written: its folder doesn't exist");
         }
-        boolean replaces = Files.exists(file) && Files.size(file) > 0;
-        if (replaces && !SnapshotFile.isSnapshot(file)) {
+        if (Files.exists(file) && Files.size(file) > 0 && !SnapshotFile.isSnapshot(file)) {
             throw new UserException(
                     file
                             + " exists and isn't a snapshot, so it is left as it is; choose another name");
         }
-        long revision = cluster.save(file, now);
-        if (replaces) {
-            invocation.err().println("Warning: replaced the earlier snapshot in " + file);
-        }
+        ClusterSnapshots.Saved saved = cluster.save(file, withHistory, now);
         invocation
                 .out()
                 .printf(
-                        "saved revision %s in %s (%s); whoever has this file can read the cluster's Secrets, even deleted ones%n",
-                        revision, file, Humanize.bytes(Files.size(file)));
+                        "saved revision %s in %s (%s); whoever has this file can read the cluster's %s%n",
+                        saved.revision(),
+                        file,
+                        Humanize.bytes(Files.size(file)),
+                        withHistory ? "Secrets, even deleted ones" : "current Secrets");
+        saved.earlier()
+                .ifPresent(earlier ->
+                        invocation.out().println("the earlier snapshot is now " + earlier));
     }
 
     private void restore(Path dir, String word, Invocation invocation) {

@@ -40,16 +40,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileTime;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
+import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -381,17 +380,65 @@ class SnapshotCommandTest {
     }
 
     @Test
-    void aSaveReplacesOnlySnapshotsAndClearsUpAfterAKilledOne() throws Exception {
+    void aSaveLeavesOtherFilesAlone() throws Exception {
         for (Path file : List.of(keys(ours), MemberData.database(ours.resolve("etcd-1")))) {
             assertThatThrownBy(() -> snapshot(ours, "save", file))
                     .hasMessageContaining("left as it is");
         }
         assertThat(state()).isEqualTo("ours");
-        assertThat(snapshot(ours, "save", "a")).contains("even deleted").doesNotContain("replaced");
-        Path left = ours.resolve("snapshots/jarnetes-save-999999999-" + new UUID(0, 0) + ".part");
-        Files.setLastModifiedTime(Files.createDirectory(left), FileTime.fromMillis(0));
-        assertThat(snapshot(ours, "save", "a")).contains("replaced the earlier snapshot");
-        assertThat(ours.resolve("snapshots").toFile().list()).containsExactly("a.zip");
+    }
+
+    @Test
+    void aSecondSaveKeepsTheFirst() throws Exception {
+        Path folder = ours.resolve("snapshots");
+        assertThat(snapshot(ours, "save", "a")).contains("even deleted").doesNotContain("earlier");
+        put(MemberData.database(ours.resolve("etcd-1")), "/registry/namespaces/default", "broken");
+        assertThat(snapshot(ours, "save", "a")).contains("is now " + folder.resolve("a-old-1.zip"));
+        snapshot(ours, "save", folder.resolve("a.zip"));
+        assertThat(folder.toFile().list())
+                .containsExactlyInAnyOrder("a.zip", "a-old-1.zip", "a-old-2.zip");
+        snapshot(ours, "restore", "a-old-1");
+        assertThat(state()).isEqualTo("ours");
+    }
+
+    @Test
+    void aSharedFileHasNeitherOldValuesNorOldKeys() throws Exception {
+        String needed = Files.readString(keys(theirs)).replaceAll("(?s).*secret: (\\S+).*", "$1");
+        String former = "Zm9ybWVyLWtleS0xNi1ieQ==";
+        Files.writeString(
+                keys(theirs),
+                Files.readString(keys(theirs))
+                        .replace(
+                                "- identity: {}",
+                                "- aesgcm: {keys: [{name: old, secret: %1$s}]}\n      - identity: {} # %1$s"
+                                        .formatted(former)));
+        Path database = MemberData.database(theirs.resolve("etcd-1"));
+        put(database, "/registry/configmaps/default/a", "the first answer".repeat(1000));
+        put(database, "/registry/configmaps/default/a", "hidden");
+        snapshot(theirs, "save", top.resolve("backup.zip"));
+        assertThat(unzipped(top.resolve("backup.zip"))).contains("the first answer", former);
+
+        Path file = top.resolve("class.zip");
+        assertThat(snapshot(theirs, "share", file)).contains("current Secrets");
+        assertThat(unzipped(file))
+                .contains("hidden", needed, "aesgcm")
+                .doesNotContain("the first answer", former);
+        snapshot(ours, "restore", file);
+        assertThat(state()).isEqualTo("theirs");
+
+        put(database, SECRET, "not encrypted");
+        snapshot(theirs, "share", file);
+        assertThat(unzipped(file)).doesNotContain("EncryptionConfiguration");
+    }
+
+    private static String unzipped(Path file) throws Exception {
+        StringBuilder all = new StringBuilder();
+        try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(file))) {
+            while (zip.getNextEntry() != null) {
+                all.append(new String(zip.readAllBytes(), StandardCharsets.ISO_8859_1));
+            }
+        }
+        return all.toString();
     }
 
     private static String du(Path backup) throws Exception {

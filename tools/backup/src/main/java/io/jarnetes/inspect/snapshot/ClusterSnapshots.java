@@ -73,18 +73,33 @@ public final class ClusterSnapshots {
         }
     }
 
-    /** Returns the saved revision. */
-    public long save(Path file, Instant now) {
-        try (SaveFolder target = SaveFolder.in(file.toAbsolutePath().resolveSibling(""), now);
-                SaveFolder work = workFolder(now);
-                TemporaryFolder folder = new TemporaryFolder(work.around(invocation).env());
-                Backup backup =
+    /**
+     * @param earlier the new name of the snapshot that the file was before
+     */
+    public record Saved(long revision, Optional<Path> earlier) {}
+
+    /**
+     * @param withHistory whether this is a backup, or else has only the {@link CurrentState}
+     */
+    public Saved save(Path file, boolean withHistory, Instant now) {
+        try (TemporaryFolder target = TemporaryFolder.beside(file);
+                TemporaryFolder folder = new TemporaryFolder(invocation.env())) {
+            Path part = target.path().resolve("snapshot");
+            long revision = write(part, folder, withHistory, now, "Writing " + file);
+            return new Saved(revision, SnapshotFile.putInPlace(part, file));
+        } catch (IOException e) {
+            throw UserException.because(file + " can't be written", e);
+        }
+    }
+
+    private long write(
+            Path part, TemporaryFolder folder, boolean withHistory, Instant now, String step)
+            throws IOException {
+        try (Backup backup =
                         Backups.open(
-                                source(folder, work),
-                                Backup.Damage.REFUSE_WITHOUT_FLAG,
-                                work.around(invocation));
+                                source(folder), Backup.Damage.REFUSE_WITHOUT_FLAG, invocation);
                 Steps steps = new Steps(invocation)) {
-            steps.begin("Writing " + file);
+            steps.begin(step);
             long revision = backup.store().position().revision();
             Settings settings =
                     new Settings(
@@ -94,24 +109,19 @@ public final class ClusterSnapshots {
                             options.nodes(),
                             options.workers().enabled(),
                             remembered.identity());
-            SnapshotFile.write(
-                    file, target, backup.database(false), keysFor(backup), settings, steps);
+            Path database = backup.database(false);
+            Path keyFile = keysFor(backup);
+            if (!withHistory) {
+                CurrentState current = new CurrentState(folder);
+                database = current.database(database);
+                keyFile = keyFile == null ? null : current.keys(keyFile, backup.store());
+            }
+            SnapshotFile.write(part, database, keyFile, settings, steps);
             return revision;
-        } catch (IOException e) {
-            throw UserException.because(file + " can't be written", e);
         }
     }
 
-    private SaveFolder workFolder(Instant now) {
-        TemporaryFolder usual = new TemporaryFolder(invocation.env());
-        try {
-            return SaveFolder.in(usual.parent(), now);
-        } catch (IOException e) {
-            throw usual.unwritable(e);
-        }
-    }
-
-    private Path source(TemporaryFolder folder, SaveFolder work) {
+    private Path source(TemporaryFolder folder) {
         if (runs && prefersFolders()) {
             invocation
                     .err()
@@ -131,7 +141,7 @@ public final class ClusterSnapshots {
                                         + Sentence.of(e));
             }
         }
-        return Survivors.newest(dir, lines.members(), folder, work.around(invocation));
+        return Survivors.newest(dir, lines.members(), folder, invocation);
     }
 
     /**

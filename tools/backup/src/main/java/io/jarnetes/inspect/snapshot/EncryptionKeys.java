@@ -96,6 +96,20 @@ public final class EncryptionKeys {
         return all[0];
     }
 
+    /** The number of current values that the keys don't decrypt. */
+    static long undecrypted(StoredValues keys, StoreReader store) {
+        long[] count = {0};
+        store.values(
+                "",
+                "",
+                0,
+                pair -> {
+                    count[0] += decrypts(keys, pair) ? 0 : 1;
+                    return true;
+                });
+        return count[0];
+    }
+
     private static boolean decrypts(StoredValues keys, Pair pair) {
         byte[] value = pair.value();
         try {

@@ -12,6 +12,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
@@ -35,16 +36,9 @@ public final class SnapshotFile {
 
     private SnapshotFile() {}
 
-    /** The file is private, and appears only when it is complete. */
-    static void write(
-            Path file,
-            SaveFolder folder,
-            Path database,
-            @Nullable Path keys,
-            Settings settings,
-            Steps steps)
+    /** Writes a new, private file. */
+    static void write(Path part, Path database, @Nullable Path keys, Settings settings, Steps steps)
             throws IOException {
-        Path part = folder.path().resolve("snapshot");
         try (FileChannel channel =
                         Platform.current()
                                 .openPrivate(
@@ -69,7 +63,34 @@ public final class SnapshotFile {
             zip.flush();
             channel.force(true);
         }
+    }
+
+    /**
+     * Gives a complete snapshot its name. Returns the new name of the one that had it: a save is
+     * easily typed instead of a restore, and would destroy the only good copy.
+     */
+    static Optional<Path> putInPlace(Path part, Path file) throws IOException {
+        Optional<Path> earlier = Optional.empty();
+        if (Files.exists(file) && Files.size(file) > 0) {
+            earlier = Optional.of(nameForEarlier(file));
+            Platform.current().rename(file, earlier.get());
+        }
         Platform.current().rename(part, file);
+        return earlier;
+    }
+
+    /** The number goes before the extension, so that a named snapshot still has a name. */
+    private static Path nameForEarlier(Path file) {
+        String name = String.valueOf(file.getFileName());
+        int dot = name.lastIndexOf('.') > 0 ? name.lastIndexOf('.') : name.length();
+        for (int number = 1; ; number++) {
+            Path free =
+                    file.resolveSibling(
+                            name.substring(0, dot) + "-old-" + number + name.substring(dot));
+            if (!Files.exists(free, LinkOption.NOFOLLOW_LINKS)) {
+                return free;
+            }
+        }
     }
 
     /** A member's db lacks the SHA-256 with which a snapshot ends. */
