@@ -103,6 +103,9 @@ public record SelfSigned(KeyPair keys, List<X509Certificate> chain) {
         if (Files.exists(certificate) && Files.exists(key)) {
             return false;
         }
+        // The one that is there may be the user's.
+        PemFiles.backUp(key);
+        PemFiles.backUp(certificate);
         SelfSigned made = make(hosts, validity, clock, random);
         PemFiles.write(key, PemFiles.pem(made.keys), true);
         PemFiles.write(

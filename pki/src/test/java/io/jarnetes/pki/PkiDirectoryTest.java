@@ -309,6 +309,18 @@ class PkiDirectoryTest {
     }
 
     @Test
+    void aKeyWithoutItsCertificateIsKeptBesideASelfSignedOne() throws Exception {
+        Path key = Files.writeString(dir.resolve("apiserver.key"), "mine");
+        SelfSigned.ensure(
+                dir.resolve("apiserver.crt"),
+                key,
+                List.of("localhost"),
+                Clock.systemUTC(),
+                new SecureRandom());
+        assertThat(dir.resolve("replaced/apiserver.key.1")).hasContent("mine");
+    }
+
+    @Test
     void aSelfSignedCertificateIsValidForItsHosts() throws Exception {
         Path certificate = dir.resolve("apiserver.crt");
         SelfSigned.ensure(
