@@ -214,6 +214,28 @@ class SimulatedNodesTest {
     }
 
     @Test
+    void aRunningPodStaysWhenItsExtendedResourceIsRemoved() {
+        start("a");
+        cluster.settle();
+        advertise("{capacity: {example.com/gpu: '1'}}");
+        store.put(
+                Resource.PODS,
+                KubeObject.of(
+                        TestObjects.yaml(
+                                """
+                                metadata: {namespace: ns, name: train}
+                                spec:
+                                  nodeName: a
+                                  containers:
+                                  - {name: c, image: nginx, resources: {requests: {example.com/gpu: '1'}}}
+                                status: {phase: Pending}
+                                """)));
+        cluster.until("the Pod to run", () -> runs("train"));
+        advertise("{capacity: {example.com/gpu: null}}");
+        assertThat(runs("train")).isTrue();
+    }
+
+    @Test
     void theMachineDecidesAboutItsOwnResources() {
         start("a");
         cluster.settle();

@@ -174,6 +174,14 @@ class EtcdutlProgramTest {
     }
 
     @Test
+    void aSnapshotThatIsCutShortIsNotRestored() throws IOException {
+        Files.write(saved, Arrays.copyOf(Files.readAllBytes(saved), 5000));
+        Path to = folder.resolve("restored");
+        assertThat(restore(to)).isEqualTo(1);
+        assertThat(Wal.exists(Disk.real(), to.resolve("member/wal"))).isFalse();
+    }
+
+    @Test
     void damageIsFound() throws IOException {
         byte[] bytes = Files.readAllBytes(saved);
         bytes[bytes.length - 1] ^= 1;
