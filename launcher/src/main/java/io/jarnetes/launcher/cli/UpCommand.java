@@ -8,6 +8,7 @@ import io.jarnetes.base.output.Terminal;
 import io.jarnetes.challenges.files.ChallengeFiles;
 import io.jarnetes.challenges.files.ChallengePolicy;
 import io.jarnetes.challenges.running.ChallengeOptions;
+import io.jarnetes.cluster.directory.CreatedFiles;
 import io.jarnetes.cluster.directory.DirectoryLock;
 import io.jarnetes.cluster.directory.LabContainer;
 import io.jarnetes.cluster.directory.Policy;
@@ -33,7 +34,6 @@ import io.jarnetes.inspect.backup.Backup;
 import io.jarnetes.inspect.snapshot.SavedCluster;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.text.UserException;
-import io.jarnetes.os.Folders;
 import io.jarnetes.os.Platform;
 import io.jarnetes.testhost.Owner;
 import java.io.IOException;
@@ -82,8 +82,8 @@ public final class UpCommand extends OwnCommand {
                     "temporary",
                     false,
                     "For programs that need a control plane as long as they run: it ends with its"
-                            + " standard input, and its data directory, which must be a new one, is"
-                            + " removed. Nothing is synced to disk.");
+                            + " standard input, and deletes the files that it has created. The data"
+                            + " directory must be a new one. Nothing is synced to disk.");
 
     private final Flag<Boolean> detach =
             flags.bool(
@@ -229,15 +229,11 @@ public final class UpCommand extends OwnCommand {
             @Nullable SavedCluster saved,
             @Nullable UpConsole console,
             Invocation invocation) {
-        Path dir = options.dataDir();
+        CreatedFiles created = new CreatedFiles(options.dataDir());
         Owner owner = new Owner(System.in, invocation.out(), invocation.stop());
         owner.watch();
         int status = up(options.withTemporaryData(), inLab, saved, console, invocation, owner);
-        try {
-            Folders.delete(dir);
-        } catch (IOException e) {
-            throw UserException.because(dir + " can't be removed", e);
-        }
+        created.delete(options);
         return status;
     }
 
