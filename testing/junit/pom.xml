@@ -80,6 +80,27 @@
   </dependencies>
 
   <build>
+    <pluginManagement>
+      <!-- The tests have the official client, so they would refuse to run beside a real cluster. -->
+      <plugins>
+        <plugin>
+          <artifactId>maven-surefire-plugin</artifactId>
+          <configuration>
+            <environmentVariables>
+              <KUBECONFIG>${project.basedir}/src/test/testdata/no-cluster.kubeconfig</KUBECONFIG>
+            </environmentVariables>
+          </configuration>
+        </plugin>
+        <plugin>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <configuration>
+            <environmentVariables>
+              <KUBECONFIG>${project.basedir}/src/test/testdata/no-cluster.kubeconfig</KUBECONFIG>
+            </environmentVariables>
+          </configuration>
+        </plugin>
+      </plugins>
+    </pluginManagement>
     <plugins>
       <plugin>
         <!-- FallbackHttp says why this is a resource instead of a dependency. -->

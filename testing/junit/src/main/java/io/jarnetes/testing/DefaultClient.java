@@ -83,6 +83,11 @@ final class DefaultClient {
         return !"false".equals(System.getProperty(PROPERTY));
     }
 
+    /** Hides the developer's own cluster before the first class. */
+    synchronized void guard(ClassLoader loader) {
+        publish(loader);
+    }
+
     /** Notes that JUnit prepares a class on this thread. */
     synchronized void expect(StartingClass next) {
         starting.forEach(StartingClass::leaveIfOnThisThread);

@@ -50,6 +50,15 @@ final class JarnetesExtension
     /** JUnit creates us before it initialises the test class, or calls any other extension. */
     private final StartingClass starting = StartingClass.forExtension();
 
+    private volatile boolean checked;
+
+    JarnetesExtension() {
+        // Other classes are checked with the conditions, so that a skipped one doesn't fail.
+        if (starting.mayRunCodeEarly()) {
+            OfficialClient.requireNoRealCluster(starting.loader());
+        }
+    }
+
     /**
      * This is the only call that precedes every extension's beforeAll, where Quarkus starts its
      * application. It usually starts no cluster, because another condition may still skip the
@@ -107,7 +116,6 @@ final class JarnetesExtension
     public void beforeAll(ExtensionContext context) {
         claim(context);
         if (DefaultClient.isWanted()) {
-            OfficialClient.warnOnce(context.getRequiredTestClass().getClassLoader());
             LazyCluster cluster = TestClusters.of(context);
             LazyCluster outer = DefaultClient.JVM.claimAround(context).orElse(cluster);
             StaleClientWarnings.JVM
@@ -145,6 +153,10 @@ final class JarnetesExtension
 
     /** Leads default clients to the class's cluster, which their first request would start. */
     private LazyCluster announce(ExtensionContext owner) {
+        if (!checked) {
+            OfficialClient.requireNoRealCluster(owner.getRequiredTestClass().getClassLoader());
+            checked = true;
+        }
         LazyCluster cluster = TestClusters.of(owner, starting::clusterFor);
         owner.getStore(NAMESPACE)
                 .getOrComputeIfAbsent(owner.getUniqueId(), key -> new Claim(owner));

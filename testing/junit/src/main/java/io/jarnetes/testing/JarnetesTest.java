@@ -28,12 +28,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * if they run in parallel, unless they are {@link #exclusive}.
  *
  * <p>While the class runs, Fabric8's default configuration leads to its cluster, also in static
- * fields and other extensions. Afterwards, or if the start fails, it leads to an error. The system
- * property {@code jarnetes.defaultClient=false} leaves it alone.
+ * fields and other extensions. Before and afterwards, or if the start fails, it leads to an error.
+ * The system property {@code jarnetes.defaultClient=false} leaves it alone.
  *
- * <p><b>The official Java client, child processes and clients that were created before the first
- * such class can still reach a real cluster.</b> Give them the {@code Path}, and have your build
- * set the variable {@code KUBECONFIG} to an existing file with only the line {@code kind: Config}.
+ * <p>The official Java client and child processes can't be redirected, so give them the {@code
+ * Path}. If that client would find a real cluster, the class fails. Have your build set the
+ * variable {@code KUBECONFIG} to an existing file with only the line {@code kind: Config}.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -31,6 +31,10 @@ final class PlannedClasses {
         public void testPlanExecutionStarted(TestPlan plan) {
             classes = new PlannedClasses();
             plan.getRoots().forEach(root -> classes.add(plan, root));
+            // An earlier class may create a client or an application that a later one uses again.
+            classes.annotated.values().stream()
+                    .findAny()
+                    .ifPresent(type -> DefaultClient.JVM.guard(type.getClassLoader()));
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.jarnetes.testing;
 
+import java.lang.reflect.Modifier;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
@@ -196,6 +198,15 @@ final class StartingClass {
             // The class is generated, or belongs to another loader.
             return Optional.empty();
         }
+    }
+
+    /** Whether JUnit may initialise the class before its conditions, to read a static extension. */
+    boolean mayRunCodeEarly() {
+        return (planned != null ? Stream.<Class<?>>of(planned) : PENDING.stream())
+                .flatMap(type ->
+                        AnnotationSupport.findAnnotatedFields(type, RegisterExtension.class)
+                                .stream())
+                .anyMatch(field -> Modifier.isStatic(field.getModifiers()));
     }
 
     ClassLoader loader() {

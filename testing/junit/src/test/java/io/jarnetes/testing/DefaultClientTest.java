@@ -8,7 +8,11 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.kubernetes.client.openapi.ApiException;
+import io.kubernetes.client.openapi.apis.CoreV1Api;
 import io.kubernetes.client.util.ClientBuilder;
+import java.io.File;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.charset.StandardCharsets;
@@ -17,12 +21,20 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.ClassOrderer;
+import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import org.junit.platform.launcher.listeners.TestExecutionSummary;
 import org.junit.platform.testkit.engine.EngineExecutionResults;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
@@ -45,16 +57,19 @@ class DefaultClientTest {
 
     @Test
     void theKubeconfigAtHomeIsNeverUsed() throws Exception {
-        assertThat(runBesideDecoy("all", Map.of()))
-                .containsOnlyOnce(
-                        "would reach the real cluster of " + home.resolve(".kube/config"));
+        runBesideDecoy("all", Map.of());
+    }
+
+    @Test
+    void aClassFailsIfTheOfficialClientWouldFindACluster() throws Exception {
+        assertThat(runBesideDecoy("official", Map.of()))
+                .contains("would reach the real cluster of " + home.resolve(".kube/config"));
     }
 
     @Test
     void theRecommendedVariableHidesTheKubeconfigFromTheOfficialClient() throws Exception {
         Path empty = Files.writeString(home.resolve("no-cluster.kubeconfig"), "kind: Config\n");
-        assertThat(runBesideDecoy("hidden", Map.of("KUBECONFIG", empty.toString())))
-                .doesNotContain("real cluster");
+        runBesideDecoy("official-hidden", Map.of("KUBECONFIG", empty.toString()));
     }
 
     @Test
@@ -107,7 +122,12 @@ class DefaultClientTest {
                             .redirectErrorStream(true);
             Map<String, String> env = builder.environment();
             env.keySet().removeIf(name -> name.matches("(?i)KUBE.*|.*_PROXY"));
-            env.put("CLASSPATH", System.getProperty("java.class.path"));
+            env.put(
+                    "CLASSPATH",
+                    Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                            .filter(jar ->
+                                    cases.startsWith("official") || !jar.contains("client-java"))
+                            .collect(Collectors.joining(File.pathSeparator)));
             env.put("HOME", home.toString());
             variables.forEach((name, value) -> env.put(name, value.replace("PORT", port)));
             Process tests = builder.start();
@@ -121,10 +141,17 @@ class DefaultClientTest {
 
     public static void main(String[] args) {
         try {
-            if (args[1].equals("hidden")) {
-                OfficialClient.warnOnce(DefaultClientTest.class.getClassLoader());
-                assertThatThrownBy(ClientBuilder::defaultClient)
-                        .hasMessageContaining("No server in kubeconfig");
+            if (args[1].equals("official-hidden")) {
+                succeed(run(OfficialCase.class), 1);
+            } else if (args[1].equals("official")) {
+                assertThat(
+                                launch(
+                                                OfficialCase.class,
+                                                EarlyOfficialCase.class,
+                                                SkippedCase.class)
+                                        .getFailures())
+                        .hasSize(2)
+                        .allSatisfy(failure -> System.out.println(failure.getException()));
             } else {
                 runCases("http://127.0.0.1:" + args[0] + "/", args[1].equals("all"));
             }
@@ -140,6 +167,8 @@ class DefaultClientTest {
         succeed(run(UnguardedCase.class), 1);
         assertThat(Config.autoConfigure(null).getMasterUrl()).isEqualTo(decoy);
         System.clearProperty("jarnetes.defaultClient");
+
+        assertThat(launch(EarlierCase.class, SkippedCase.class).getTestsSucceededCount()).isOne();
 
         EngineExecutionResults broken = run(BrokenCase.class);
         assertThat(broken.testEvents().started().count()).isZero();
@@ -172,6 +201,24 @@ class DefaultClientTest {
         return builder.execute();
     }
 
+    /**
+     * Unlike the test kit, the launcher calls our listeners. Classes run in order of their names.
+     */
+    private static TestExecutionSummary launch(Class<?>... classes) {
+        SummaryGeneratingListener results = new SummaryGeneratingListener();
+        LauncherFactory.create()
+                .execute(
+                        LauncherDiscoveryRequestBuilder.request()
+                                .selectors(
+                                        Stream.of(classes).map(type -> selectClass(type)).toList())
+                                .configurationParameter(
+                                        ClassOrderer.DEFAULT_ORDER_PROPERTY_NAME,
+                                        ClassOrderer.ClassName.class.getName())
+                                .build(),
+                        results);
+        return results.getSummary();
+    }
+
     private static void succeed(EngineExecutionResults results, int tests) {
         assertThat(results.allEvents().failed().list()).isEmpty();
         assertThat(results.testEvents().succeeded().count()).isEqualTo(tests);
@@ -181,6 +228,43 @@ class DefaultClientTest {
         try (KubernetesClient client = new KubernetesClientBuilder().build()) {
             assertThatThrownBy(() -> client.namespaces().list())
                     .hasMessageContaining("Jarnetes keeps default clients away");
+        }
+    }
+
+    /** Spring would keep an application of such a class for those that follow. */
+    static class EarlierCase {
+        @Test
+        void createsAClient() {
+            assertLeadsNowhere();
+        }
+    }
+
+    @JarnetesTest
+    @Disabled("only its place in the plan matters")
+    static class SkippedCase extends EarlierCase {}
+
+    @JarnetesTest(apiOnly = true)
+    static class OfficialCase {
+        @Test
+        void findsNoServer() {
+            assertThatThrownBy(OfficialCase::request)
+                    .hasMessageContaining("No server in kubeconfig");
+        }
+
+        static void request() {
+            try {
+                new CoreV1Api(ClientBuilder.defaultClient()).listNamespace().execute();
+            } catch (IOException | ApiException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+    }
+
+    static class EarlyOfficialCase extends OfficialCase {
+        @RegisterExtension static final AfterAllCallback EARLY = context -> {};
+
+        static {
+            request();
         }
     }
 
