@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The whole operator, with the manifests and the permissions that it has in production. */
-@JarnetesTest(load = "deploy")
+@JarnetesTest(load = {"webhook-tls.yaml", "deploy"})
 class WebsiteOperatorTest {
 
     static Operator operator;
