@@ -1,7 +1,7 @@
 # The files' names put every object before those that it needs.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
-metadata: {name: shops}
+metadata: {name: shops, annotations: {jarnetes.io/skip-webhooks: "true"}}
 webhooks:
   - &hook
     name: shops.example.org
@@ -15,11 +15,6 @@ webhooks:
     name: optional.example.org
     failurePolicy: Ignore
     clientConfig: {service: {namespace: shop-system, name: missing}}
----
-apiVersion: cert-manager.io/v1
-kind: Issuer
-metadata: {name: own, namespace: shop-system}
-spec: {selfSigned: {}}
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

@@ -22,7 +22,6 @@ spec: {selector: {app: operator}, ports: [{port: 443}]}
 ---
 apiVersion: v1
 kind: ServiceAccount
-misspelt: true
 metadata: {name: operator, namespace: shop-system}
 ---
 apiVersion: v1

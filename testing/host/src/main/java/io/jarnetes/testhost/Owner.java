@@ -35,6 +35,8 @@ import java.util.concurrent.CompletableFuture;
  *       100 {@code Warning:} lines about missing or simulated features, as they occur.
  *   <li>{@code notes 2026-01-31T12:00:00Z} returns the first revision that was written since then,
  *       and a line for each note.
+ *   <li>{@code decode FILE} reads a YAML or JSON file in the data directory as kubectl does, and
+ *       returns a line of JSON for each document.
  *   <li>{@code keep} lets the control plane go on after standard input is closed.
  * </ul>
  */
@@ -136,6 +138,9 @@ public final class Owner implements AutoCloseable {
             case "notes" -> {
                 return NoteCommands.notes(tests.join().tap(), argument);
             }
+            case "decode" -> {
+                return tests.join().decode(argument);
+            }
             case "keep" -> kept = true;
             default ->
                     throw new UserException(
@@ -143,7 +148,7 @@ public final class Owner implements AutoCloseable {
                                     + " DURATION, token NAMESPACE/NAME,"
                                     + " redirect NAMESPACE/NAME PORT, end-redirect NAMESPACE/NAME,"
                                     + " restart-apiserver, stop-node NAME, start-node NAME,"
-                                    + " compact, record, notes TIME, kubeconfig and keep");
+                                    + " compact, record, notes TIME, kubeconfig, decode FILE and keep");
         }
         return List.of();
     }

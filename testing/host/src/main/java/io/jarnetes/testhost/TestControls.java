@@ -5,6 +5,9 @@ import io.jarnetes.cluster.up.ClusterParts;
 import io.jarnetes.cluster.up.RunningCluster;
 import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.testhost.reset.Snapshots;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -64,6 +67,14 @@ public final class TestControls implements AutoCloseable {
 
     Path kubeconfig() {
         return cluster.kubeconfig();
+    }
+
+    List<String> decode(String file) {
+        try {
+            return Documents.decode(Files.readString(cluster.dataDir().resolve(file)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     Tap tap() {

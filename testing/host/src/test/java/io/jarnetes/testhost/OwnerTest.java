@@ -71,6 +71,6 @@ class OwnerTest {
                                 + " advance DURATION, token NAMESPACE/NAME,"
                                 + " redirect NAMESPACE/NAME PORT, end-redirect NAMESPACE/NAME,"
                                 + " restart-apiserver, stop-node NAME, start-node NAME,"
-                                + " compact, record, notes TIME, kubeconfig and keep");
+                                + " compact, record, notes TIME, kubeconfig, decode FILE and keep");
     }
 }

@@ -58,14 +58,11 @@ final class ClusterObjects {
                 .adapt(KubernetesClient.class);
     }
 
-    /**
-     * The name of an object's resource; empty if the cluster doesn't serve its kind and version.
-     */
-    static Optional<String> plural(KubernetesClient client, Tree object) {
+    /** Discovery's entry for an object; empty if the cluster doesn't serve its kind and version. */
+    static Optional<Tree> resource(KubernetesClient client, Tree object) {
         return Tree.get(client, object.apiPath()).list("resources").stream()
                 .filter(each -> each.text("kind").equals(object.text("kind")))
-                .map(each -> each.text("name"))
-                .filter(name -> !name.contains("/"))
+                .filter(each -> !each.text("name").contains("/"))
                 .findFirst();
     }
 
@@ -119,9 +116,7 @@ final class ClusterObjects {
     /** A finished Pod is healthy, and a Deployment speaks for its ReplicaSets. */
     private boolean isUnready(Tree item, Tree definition) {
         if (definition.has()) {
-            return new CustomReadyCheck(definition, CustomReadyCheck.Model.WITH_CONDITIONS)
-                            .judge(item)
-                    != Readiness.READY;
+            return !new CustomReadyCheck(definition, false).isReady(item);
         }
         boolean leftOut =
                 switch (item.groupKind()) {

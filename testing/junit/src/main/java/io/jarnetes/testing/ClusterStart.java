@@ -55,7 +55,7 @@ final class ClusterStart {
             EmulatedVersion.of(settings)
                     .ifPresent(version -> EmulatedVersion.require(version, cluster.client()));
             ServerNotes.record(server, SILENCE_LIMIT);
-            Manifests.load(cluster.client(), settings.load(), () -> cluster.save(START), PATIENCE);
+            Manifests.load(cluster, settings.load(), () -> cluster.save(START), PATIENCE);
             cluster.save(START);
             return cluster;
         } catch (RuntimeException | Error e) {

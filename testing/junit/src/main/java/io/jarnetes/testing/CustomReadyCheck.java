@@ -1,86 +1,52 @@
 package io.jarnetes.testing;
 
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
-import java.util.List;
 import java.util.Map;
 
 /**
  * Decides whether a custom resource is ready. If it has conditions, {@code Ready} decides.
- * Otherwise its CRD and its model class show whether conditions may still come.
+ * Otherwise its {@link StatusFields} must say that it is.
  *
  * @param definition the entry for the object's version in its CRD
+ * @param generic whether the caller has no class for it, and so waits for conditions wherever the
+ *     CRD allows them
  */
-record CustomReadyCheck(Tree definition, Model model) {
+record CustomReadyCheck(Tree definition, boolean generic) {
 
     private static final String ANY_FIELDS = "x-kubernetes-preserve-unknown-fields";
 
-    /** The caller's class for the object. */
-    enum Model {
-        GENERIC,
-        WITH_CONDITIONS,
-        WITHOUT_CONDITIONS;
-
-        static Model of(KubernetesSerialization json, HasMetadata item) {
-            if (item instanceof GenericKubernetesResource) {
-                return GENERIC;
-            }
-            Object sample = Map.of("status", Map.of("conditions", List.of(Map.of())));
-            try {
-                return Tree.of(json, json.convertValue(sample, item.getClass()))
-                                .has("status", "conditions")
-                        ? WITH_CONDITIONS
-                        : WITHOUT_CONDITIONS;
-            } catch (RuntimeException e) {
-                // Either the class refuses unknown fields, or it finds the sample incomplete.
-                return String.valueOf(e.getMessage())
-                                .matches("(?s)Unrecognized \\w+ \"conditions\".*")
-                        ? WITHOUT_CONDITIONS
-                        : WITH_CONDITIONS;
-            }
-        }
-    }
-
-    Readiness judge(Tree item) {
+    boolean isReady(Tree item) {
         if (!ReadyCheck.isAlive(item)) {
-            return Readiness.UNREADY;
+            return false;
         }
         if (!keepsStatus()) {
-            return Readiness.of(!dropsStatus());
+            return !dropsStatus();
         }
-        return byGeneration(item)
-                .and(
-                        needsCondition(item)
-                                ? Readiness.of(ReadyCheck.holds(item, "Ready"))
-                                : byFields(item));
+        return !isOutdated(item)
+                && (needsCondition(item) ? ReadyCheck.holds(item, "Ready") : hasReadyFields(item));
     }
 
-    private Readiness byGeneration(Tree item) {
-        long generation = ReadyCheck.generation(item);
-        if (hasSubresource()) {
-            return Readiness.of(!ReadyCheck.isOutdated(item, generation));
-        }
-        // Without the subresource, each write of the status makes a new generation. So a status
-        // that is further behind may be outdated, or may have been written in several steps.
-        return ReadyCheck.isOutdated(item, generation - 1) ? Readiness.UNCLEAR : Readiness.READY;
+    /** Without the subresource, the write of the status itself makes a new generation. */
+    private boolean isOutdated(Tree item) {
+        return ReadyCheck.isOutdated(
+                item, ReadyCheck.generation(item) - (hasSubresource() ? 0 : 1));
     }
 
-    private Readiness byFields(Tree item) {
+    private boolean hasReadyFields(Tree item) {
         boolean fromCreator = !hasSubresource() && ReadyCheck.generation(item) <= 1;
-        if (fromCreator || !isWritten(item.at("status"))) {
-            return Readiness.UNREADY;
-        }
-        return StatusFields.judge(item, schema().at("properties"))
-                .orElse(expectsConditions() ? Readiness.UNCLEAR : Readiness.READY)
-                .and(hasConditions(item) ? Readiness.UNCLEAR : Readiness.READY);
+        return !fromCreator
+                && isWritten(item.at("status"))
+                && StatusFields.showReady(item, schema().at("properties"));
     }
 
     /** What an unready object lacks, for the message of a time-out. */
     String awaited(Tree item) {
+        if (isOutdated(item)) {
+            return "a newer observedGeneration";
+        }
         return needsCondition(item)
                 ? "the condition Ready=True"
-                : "a status from a controller that shows no error, unfinished work or unready replica";
+                : "a status from a controller that says it is ready, such as the phase Ready or"
+                        + " ready: true, and has no other state, error or unready replica";
     }
 
     /** Whether the CRD announces a status, but the server prunes all that is written to it. */
@@ -95,20 +61,11 @@ record CustomReadyCheck(Tree definition, Model model) {
     }
 
     private boolean needsCondition(Tree item) {
-        return switch (model) {
-            case GENERIC -> hasConditions(item) || expectsConditions();
-            case WITH_CONDITIONS -> hasConditions(item);
-            case WITHOUT_CONDITIONS -> ReadyCheck.condition(item, "Ready").has();
-        };
-    }
-
-    private static boolean hasConditions(Tree item) {
-        return !item.list("status", "conditions").isEmpty();
+        return !item.list("status", "conditions").isEmpty() || (generic && expectsConditions());
     }
 
     private boolean expectsConditions() {
-        return schema().has("properties", "conditions")
-                || (allowsAnyField() && model != Model.WITHOUT_CONDITIONS);
+        return schema().has("properties", "conditions") || allowsAnyField();
     }
 
     /** The CRD's defaults don't count, because they need no controller. */

@@ -3,11 +3,13 @@ package io.jarnetes.testing;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -79,6 +81,32 @@ public final class JarnetesCluster implements AutoCloseable {
     /** Sends a command to {@code up}, and returns the lines of its result. */
     List<String> command(String line) {
         return server.command(line, SILENCE_LIMIT);
+    }
+
+    /**
+     * Has the control plane parse a YAML or JSON text, because Fabric8's parser isn't kubectl's.
+     *
+     * @return for each document, its {@code line} and its {@code value}
+     */
+    List<Tree> decode(String text) {
+        try {
+            // A command has only one line, and errors may quote it.
+            Path file = Files.writeString(Files.createTempFile(dir, "load", ""), text);
+            String command = "decode " + file.getFileName();
+            try {
+                return command(command).stream()
+                        .map(line -> client.getKubernetesSerialization().unmarshal(line, Map.class))
+                        .map(Tree::new)
+                        .toList();
+            } catch (JarnetesException e) {
+                throw new JarnetesException(
+                        String.valueOf(e.getMessage()).replace(command + ": ", ""), e);
+            } finally {
+                Files.deleteIfExists(file);
+            }
+        } catch (IOException e) {
+            throw new JarnetesException(e.toString(), e);
+        }
     }
 
     /** The names of all namespaces that were made for tests. */
@@ -231,23 +259,17 @@ public final class JarnetesCluster implements AutoCloseable {
     /**
      * Waits until an object is ready: a Pod or Node by its condition, Deployments and similar
      * workloads when their rollout is complete, a Job when it is complete, a claim when it is
-     * bound, a custom resource by its condition {@code Ready} or else its status. A status of an
-     * older generation doesn't count, and a kind without a status is ready at once. A custom status
-     * with an unknown meaning is accepted, with a warning, once it has stopped changing for two
-     * seconds, or at the time limit unless the word for its state is still changing. A status has
-     * an unknown meaning in these cases:
+     * bound, a custom resource by its condition {@code Ready}. A status of an older generation
+     * doesn't count, and a kind without a status is ready at once. For a workload, this also waits
+     * for its controller's last write, so that your next edit gets no conflict.
      *
-     * <ul>
-     *   <li>Its state is an unknown word, such as Forwarding, and it has no field {@code ready}.
-     *   <li>Conditions may still come, and it has neither a state nor {@code ready}.
-     *   <li>It has conditions without {@code Ready}, and your class can't hold conditions.
-     *   <li>The CRD has no status subresource, and {@code observedGeneration} is behind by more
-     *       than one.
-     * </ul>
+     * <p>A custom resource without conditions needs a status that says it is ready, such as the
+     * phase Running or {@code ready: true}. For any other state, such as Forwarding, pass a
+     * predicate. A {@code GenericKubernetesResource} waits for the condition {@code Ready} wherever
+     * its CRD allows conditions.
      *
-     * <p>Conditions may still come if the CRD declares them, or if it allows any field and your
-     * class can hold them. A {@code GenericKubernetesResource} then waits for {@code Ready}. If the
-     * CRD's schema drops every field of the status, the wait fails at once.
+     * <p>The wait fails at once for a failed Job or an ended Pod that has no owner to replace it,
+     * and if a CRD's schema drops every field of the status.
      *
      * @return the object in its ready state
      * @throws AssertionError with its conditions, its Pods' states and their warning events, if
@@ -283,7 +305,7 @@ public final class JarnetesCluster implements AutoCloseable {
     /**
      * Waits until the object with this UID is gone. An object without a namespace is looked for in
      * {@code default}. If it isn't there, this waits for objects of that name that are being
-     * deleted in other active namespaces, and warns of those that aren't.
+     * deleted in other active namespaces, and fails if one there isn't being deleted.
      *
      * @throws AssertionError if that takes longer than {@link #PATIENCE}
      */

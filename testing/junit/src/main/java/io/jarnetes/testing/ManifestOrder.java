@@ -4,6 +4,7 @@ import io.jarnetes.testing.Manifests.Manifest;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Orders loaded objects, so that each comes after those that it needs. */
 final class ManifestOrder {
@@ -23,13 +24,10 @@ final class ManifestOrder {
 
     static List<Manifest> of(List<Manifest> all) {
         List<Manifest> ordered = new ArrayList<>();
-        List<Manifest> last = new ArrayList<>();
         int fixed = 0;
         for (Manifest manifest : all) {
             if (!manifest.isAdmission()) {
                 ordered.add(manifest);
-            } else if (comesLast(manifest, all)) {
-                last.add(manifest);
             } else {
                 // The user has chosen which objects this one checks, so none may move past it.
                 sortFrom(fixed, ordered);
@@ -38,7 +36,6 @@ final class ManifestOrder {
             }
         }
         sortFrom(fixed, ordered);
-        ordered.addAll(last);
         return ordered;
     }
 
@@ -57,21 +54,15 @@ final class ManifestOrder {
                 : Stage.OBJECTS;
     }
 
-    /** A webhook that runs in Pods would refuse everything until they are ready. */
-    private static boolean comesLast(Manifest admission, List<Manifest> all) {
-        List<Tree> hooks = admission.object().list("webhooks");
-        return admission.file().inFolder()
-                || (!hooks.isEmpty() && hooks.stream().noneMatch(hook -> hasAddress(hook, all)));
-    }
-
-    /** Whether the object's CRD has a conversion webhook that no order can make reachable. */
-    static boolean lacksConversion(Tree object, List<Manifest> all) {
+    /** Whether an admission or conversion webhook has no address that the API server can call. */
+    static boolean hasUnreachableWebhook(List<Manifest> all) {
         return all.stream()
-                .map(each -> each.object().at("spec"))
-                .filter(spec ->
-                        object.groupKind()
-                                .equals(spec.text("group") + "/" + spec.text("names", "kind")))
-                .anyMatch(spec -> !hasAddress(spec.at("conversion", "webhook"), all));
+                .map(Manifest::object)
+                .flatMap(object ->
+                        Stream.concat(
+                                object.list("webhooks").stream(),
+                                Stream.of(object.at("spec", "conversion", "webhook"))))
+                .anyMatch(hook -> !hasAddress(hook, all));
     }
 
     private static boolean hasAddress(Tree hook, List<Manifest> all) {

@@ -1,27 +1,25 @@
 package io.jarnetes.testing;
 
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.KubernetesResource;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.FieldValidateable;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.net.HttpURLConnection;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the objects of YAML or JSON files, and of folders with such files. */
 final class Manifests {
-
-    /** Operators bring objects for these add-ons, which have no work to do in a test. */
-    private static final Set<String> ADD_ONS = Set.of("cert-manager.io", "monitoring.coreos.com");
 
     /** An object and its origin. */
     record Manifest(ManifestFiles.Source file, Tree object) {
@@ -39,26 +37,28 @@ final class Manifests {
      * @param settle waits until the controllers are idle
      */
     static void load(
-            KubernetesClient client, List<String> locations, Runnable settle, Duration limit) {
-        ClassLoader loader = Thread.currentThread().getContextClassLoader();
+            JarnetesCluster cluster, List<String> locations, Runnable settle, Duration limit) {
+        List<Manifest> all =
+                read(cluster, locations, Thread.currentThread().getContextClassLoader());
+        // Fabric8 would repeat a request for a long time if its webhook fails.
+        KubernetesClient client =
+                ManifestOrder.hasUnreachableWebhook(all)
+                        ? ClusterObjects.withoutRetries(cluster.client(), (int) limit.toMillis())
+                        : cluster.client();
         String previous = "";
-        List<Manifest> all = read(client.getKubernetesSerialization(), locations, loader);
         for (Manifest manifest : all) {
-            // A Pod needs its namespace's ServiceAccount, and a webhook may match its own Pods.
+            // A Pod needs its namespace's ServiceAccount, a webhook may match its own Pods, and the
+            // API server must know a webhook or policy before the next object.
             String kind = manifest.isAdmission() ? "admission" : manifest.object().groupKind();
-            if (!kind.equals(previous) && kind.matches("admission|Pod")) {
+            if (!kind.equals(previous)
+                    && (kind.matches("admission|Pod") || previous.equals("admission"))) {
                 settle.run();
             }
             previous = kind;
             try {
-                create(
-                        ManifestOrder.lacksConversion(manifest.object(), all)
-                                ? ClusterObjects.withoutRetries(client, (int) limit.toMillis())
-                                : client,
-                        manifest,
-                        limit);
+                create(client, manifest.object(), limit);
             } catch (RuntimeException | AssertionError e) {
-                String why = explain(client, manifest.object(), e);
+                String why = explain(e);
                 throw new JarnetesException(
                         "%s can't be loaded: %s: %s"
                                 .formatted(manifest.file().name(), manifest.object().title(), why),
@@ -67,50 +67,44 @@ final class Manifests {
         }
     }
 
-    private static String explain(KubernetesClient client, Tree object, Throwable failure) {
-        if (!(failure instanceof KubernetesClientException e)) {
-            return String.valueOf(failure.getMessage());
-        }
-        // Fabric8 itself refuses a kind that discovery lacks, with neither a status nor a cause.
-        boolean unknown =
-                e.getCode() == HttpURLConnection.HTTP_NOT_FOUND
-                        || (e.getStatus() == null && e.getCause() == null);
-        if (unknown && ClusterObjects.plural(client, object).isEmpty()) {
-            return "the cluster doesn't serve this kind in %s. Load its CRD, or check the apiVersion and the emulated version"
-                    .formatted(object.text("apiVersion"));
-        }
-        String why = message(e);
-        return why.contains("conversion webhook")
-                ? why + ". Create this object in the test, after redirectWebhooks"
+    private static String explain(Throwable failure) {
+        String why =
+                String.valueOf(
+                        failure instanceof KubernetesClientException e && e.getStatus() != null
+                                ? e.getStatus().getMessage()
+                                : failure.getMessage());
+        // The server's message may end with a command to copy, so ours gets a line of its own.
+        return why.contains("conversion webhook") || why.contains("failed calling webhook")
+                ? why
+                        + "\nTo call your own server, create this object in the test, after redirectWebhooks"
                 : why;
-    }
-
-    private static String message(KubernetesClientException e) {
-        return String.valueOf(e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage());
     }
 
     /** The objects in the order of their creation. */
     static List<Manifest> read(
-            KubernetesSerialization json, List<String> locations, @Nullable ClassLoader loader) {
+            JarnetesCluster cluster, List<String> locations, @Nullable ClassLoader loader) {
         List<Manifest> all = new ArrayList<>();
         Map<String, Manifest> named = new HashMap<>();
         for (String location : locations) {
-            boolean found = false;
-            for (ManifestFiles.Source file : ManifestFiles.find(location, loader)) {
-                List<Tree> objects = new ManifestParser(json, file).objects();
-                found |= !objects.isEmpty() || !file.inFolder();
-                for (Tree object : objects) {
-                    Manifest manifest = new Manifest(file, object);
-                    if (isNew(manifest, named)) {
-                        all.add(manifest);
-                    }
-                }
+            List<Manifest> found = new ArrayList<>();
+            List<ManifestFiles.Source> files = ManifestFiles.find(location, loader);
+            for (ManifestFiles.Source file : files) {
+                new ManifestParser(cluster, file)
+                        .objects()
+                        .forEach(object -> found.add(new Manifest(file, object)));
             }
-            if (!found) {
+            if (found.isEmpty() && files.stream().allMatch(ManifestFiles.Source::inFolder)) {
                 throw ManifestFiles.error(
                         location,
                         "the folder has no .yaml, .yml or .json file with Kubernetes objects");
             }
+            found.removeIf(manifest -> !isNew(manifest, named));
+            // The names of a folder's files say nothing about which objects a webhook should check.
+            found.sort(Comparator.comparing(each -> each.file().inFolder() && each.isAdmission()));
+            all.addAll(found);
+        }
+        if (all.isEmpty() && !locations.isEmpty()) {
+            throw ManifestFiles.error(String.join(", ", locations), "there are no objects");
         }
         return ManifestOrder.of(all);
     }
@@ -134,46 +128,53 @@ final class Manifests {
                         .formatted(object.title(), first.file().name()));
     }
 
-    private static void create(KubernetesClient client, Manifest manifest, Duration limit) {
-        Tree object = manifest.object();
-        if (ADD_ONS.contains(object.group()) && client.raw("/apis/" + object.group()) == null) {
-            Warnings.print(
-                    "%s in %s is left out: the CRDs of %s aren't loaded"
-                            .formatted(object.title(), manifest.file().name(), object.group()));
-            return;
-        }
+    /**
+     * Sends the object as it was written. Fabric8's classes would repair what kubectl refuses, such
+     * as a number where a string belongs.
+     */
+    private static void create(KubernetesClient client, Tree object, Duration limit) {
+        Tree resource =
+                ClusterObjects.resource(client, object)
+                        .orElseThrow(() ->
+                                new JarnetesException(
+                                        "the cluster doesn't serve this kind in %s. Load its CRD, or check the apiVersion and the emulated version"
+                                                .formatted(object.text("apiVersion"))));
+        String namespace = object.namespace().isEmpty() ? "default" : object.namespace();
+        String path =
+                object.apiPath()
+                        + (resource.text("namespaced").equals("true")
+                                ? "/namespaces/"
+                                        + URLEncoder.encode(namespace, StandardCharsets.UTF_8)
+                                : "")
+                        + "/"
+                        + resource.text("name");
         KubernetesSerialization json = client.getKubernetesSerialization();
-        HasMetadata item = (HasMetadata) json.convertValue(object.map(), KubernetesResource.class);
+        String body = json.asJson(withoutRevision(object));
         try {
-            createAndWarn(client, manifest, item);
+            client.raw(path + "?fieldValidation=Strict", "POST", body);
         } catch (KubernetesClientException e) {
-            // The cluster makes some of these itself, such as those named default.
-            if (e.getCode() != HttpURLConnection.HTTP_CONFLICT
-                    || !object.groupKind().matches("Namespace|ServiceAccount")) {
+            // The cluster makes some objects itself, such as those named default.
+            if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
                 throw e;
             }
-            client.resource(item).patch(PatchContext.of(PatchType.JSON_MERGE), json.asJson(item));
+            client.resource(json.convertValue(object.map(), GenericKubernetesResource.class))
+                    .patch(PatchContext.of(PatchType.JSON_MERGE), body);
         }
         if (object.group().equals("apiextensions.k8s.io")) {
-            Waiting.awaitReady(client, Controllers.ALL, item, limit);
+            Waiting.awaitReady(
+                    client,
+                    Controllers.ALL,
+                    json.convertValue(object.map(), GenericKubernetesResource.class),
+                    limit);
         }
     }
 
-    /** Fabric8 hides the server's warnings, so a strict attempt finds the unknown fields. */
-    private static void createAndWarn(
-            KubernetesClient client, Manifest manifest, HasMetadata item) {
-        try {
-            client.resource(item).fieldValidation(FieldValidateable.Validation.STRICT).create();
-        } catch (KubernetesClientException e) {
-            String[] parts = message(e).split("strict decoding error: ", 2);
-            if (parts.length < 2) {
-                throw e;
-            }
-            Warnings.print(
-                    "%s in %s has fields that are dropped, and that kubectl would refuse: %s"
-                            .formatted(
-                                    manifest.object().title(), manifest.file().name(), parts[1]));
-            client.resource(item).create();
-        }
+    /** An object that was exported from another cluster has one, and kubectl drops it too. */
+    private static Map<Object, Object> withoutRevision(Tree object) {
+        Map<Object, Object> metadata = new LinkedHashMap<>(object.map("metadata"));
+        metadata.remove("resourceVersion");
+        Map<Object, Object> fields = new LinkedHashMap<>(object.map());
+        fields.put("metadata", metadata);
+        return fields;
     }
 }

@@ -45,11 +45,26 @@ final class ReadyCheck {
                             || status.text("phase").matches("Available|Bound|Released");
             case "Namespace", "PersistentVolumeClaim" ->
                     status.text("phase").matches("Active|Bound");
+            case "Service" ->
+                    !item.text("spec", "type").equals("LoadBalancer")
+                            || !status.list("loadBalancer", "ingress").isEmpty();
+            case "certificates.k8s.io/CertificateSigningRequest" -> status.has("certificate");
             case "Endpoints" -> hasAddresses(item.list("subsets"));
             default ->
                     (isBuiltIn(item.group()) && !condition(item, "Ready").has())
                             || hasReadyCondition(item, generation(item));
         };
+    }
+
+    /** Whether a Pod has ended or a Job has failed, and no owner may replace it. */
+    static boolean hasEndedForGood(Tree item) {
+        boolean ended =
+                switch (item.groupKind()) {
+                    case "Pod" -> item.text("status", "phase").matches("Succeeded|Failed");
+                    case "batch/Job" -> holds(item, "Failed");
+                    default -> false;
+                };
+        return ended && isAlive(item) && item.list("metadata", "ownerReferences").isEmpty();
     }
 
     private static boolean isBuiltIn(String group) {

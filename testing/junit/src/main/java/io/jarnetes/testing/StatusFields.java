@@ -1,5 +1,6 @@
 package io.jarnetes.testing;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -8,7 +9,7 @@ import java.util.stream.Stream;
 
 /**
  * Reads the status fields that custom resources commonly have instead of conditions. Only whole
- * values count: Forwarding or FailoverReady may well be final states.
+ * values that we know count: Forwarding may be a good final state, but SyncFailed isn't.
  *
  * <ul>
  *   <li>{@code ready} must be true, {@code 3/3} or the like, or a count that reaches {@code
@@ -16,26 +17,16 @@ import java.util.stream.Stream;
  *   <li>If there is a {@code readyReplicas} or {@code availableReplicas}, one of them must reach
  *       {@code spec.replicas}.
  *   <li>{@code error} and {@code errorMessage} must be empty, or a word such as {@code none}.
- *   <li>{@code phase}, {@code state} and {@code status} are looked up in the two lists below.
+ *   <li>{@code phase}, {@code state} and {@code status} must be words of the list below.
  * </ul>
  */
 final class StatusFields {
 
-    private static final Set<String> FINISHED =
+    private static final Set<String> READY =
             words(
                     """
                     ready running active available healthy ok success successful succeeded complete
                     completed done deployed synced bound provisioned serving listening true yes
-                    """);
-
-    private static final Set<String> UNFINISHED =
-            words(
-                    """
-                    new init pending queued waiting inprogress progressing processing reconciling
-                    initializing creating provisioning installing deploying starting updating upgrading
-                    scaling deleting terminating failed failure error invalid rejected denied degraded
-                    down stopped notready unready unavailable unhealthy unknown timedout aborted
-                    crashloopbackoff false no
                     """);
 
     private static final Set<String> NO_ERROR =
@@ -47,55 +38,35 @@ final class StatusFields {
         return Set.of(text.strip().split("\\s+"));
     }
 
-    /** Makes InProgress, IN_PROGRESS and "in progress" equal. */
+    /** Makes NoError, NO_ERROR and "no error" equal. */
     private static String word(Tree value) {
         return value.text().toLowerCase(Locale.ROOT).replaceAll("[\\s\\p{Punct}]", "");
     }
 
-    /** The words with which the object names its state. */
-    static List<String> states(Tree item) {
-        Tree status = item.at("status");
-        return Stream.of(status, status.at("phase"), status.at("state"), status.at("status"))
-                .filter(part -> part.value() instanceof String)
-                .map(StatusFields::word)
-                .filter(word -> !word.isEmpty())
-                .toList();
-    }
-
     /**
-     * What these fields show; empty if they say nothing.
+     * Whether at least one field says that the object is ready, and none says anything else.
      *
      * @param declared the status fields in the CRD. Go leaves out those that are false or 0.
      */
-    static Optional<Readiness> judge(Tree item, Tree declared) {
-        Optional<Readiness> state =
-                states(item).stream().map(StatusFields::ofWord).reduce(Readiness::and);
-        if (state.equals(Optional.of(Readiness.UNREADY))
-                || hasError(item)
-                || lacksReplicas(item, declared)) {
-            return Optional.of(Readiness.UNREADY);
+    static boolean showReady(Tree item, Tree declared) {
+        Tree status = item.at("status");
+        List<Boolean> signs = new ArrayList<>();
+        Stream.of(status, status.at("phase"), status.at("state"), status.at("status"))
+                .filter(part -> part.value() instanceof String text && !text.isBlank())
+                .forEach(state -> signs.add(READY.contains(word(state))));
+        if (status.has("ready") || declared.has("ready")) {
+            signs.add(hasReadyField(item));
         }
-        if (item.has("status", "ready")) {
-            return Optional.of(ofReadyField(item));
-        }
-        return declared.has("ready") ? Optional.of(Readiness.UNREADY) : state;
+        hasReplicas(item, declared).ifPresent(signs::add);
+        return signs.contains(true) && !signs.contains(false) && !hasError(item);
     }
 
-    private static Readiness ofWord(String word) {
-        if (word.isEmpty() || UNFINISHED.contains(word)) {
-            return Readiness.UNREADY;
-        }
-        return FINISHED.contains(word) ? Readiness.READY : Readiness.UNCLEAR;
-    }
-
-    private static Readiness ofReadyField(Tree item) {
+    private static boolean hasReadyField(Tree item) {
         Tree ready = item.at("status", "ready");
         if (ready.text().matches("\\d+")) {
-            return Readiness.of(ready.number() >= ReadyCheck.wanted(item));
+            return ready.number() >= ReadyCheck.wanted(item);
         }
-        return ready.text().matches("\\d+/\\d+")
-                ? Readiness.of(ready.text().matches("(\\d+)/\\1"))
-                : ofWord(word(ready));
+        return ready.text().matches("(\\d+)/\\1") || READY.contains(word(ready));
     }
 
     private static boolean hasError(Tree item) {
@@ -104,7 +75,8 @@ final class StatusFields {
                 .anyMatch(word -> !word.isEmpty() && !NO_ERROR.contains(word));
     }
 
-    private static boolean lacksReplicas(Tree item, Tree declared) {
+    /** Empty if there are no counts, or if nothing says how many replicas are wanted. */
+    private static Optional<Boolean> hasReplicas(Tree item, Tree declared) {
         Tree status = item.at("status");
         long wanted = item.number(item.has("spec", "replicas") ? "spec" : "status", "replicas");
         // A Java class may have both counts, and send 0 for the one that it never sets.
@@ -113,6 +85,8 @@ final class StatusFields {
                         .filter(key ->
                                 status.has(key) || (declared.has(key) && status.has("replicas")))
                         .toList();
-        return !counts.isEmpty() && counts.stream().allMatch(key -> status.number(key) < wanted);
+        return counts.isEmpty() || (wanted == 0 && !item.has("spec", "replicas"))
+                ? Optional.empty()
+                : Optional.of(counts.stream().anyMatch(key -> status.number(key) >= wanted));
     }
 }

@@ -11,8 +11,6 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -26,13 +24,7 @@ import java.util.stream.Stream;
  */
 final class Waiting {
 
-    /** How long an unclear status must stay the same to count as final. */
-    private static final Duration SETTLING = Duration.ofSeconds(2);
-
     private static final String ADVICE = "To use your own rule, call awaitReady(item, predicate).";
-
-    /** The kinds and states that have had their warning. */
-    private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
 
     private final KubernetesClient client;
     private final KubernetesSerialization json;
@@ -106,10 +98,10 @@ final class Waiting {
     private Tree ready(HasMetadata item) {
         Tree definition = definition(item);
         if (!definition.has()) {
-            return await(now -> ReadyCheck.isReady(now, controllers), false, this::notReady);
+            return readyBuiltIn();
         }
         CustomReadyCheck check =
-                new CustomReadyCheck(definition, CustomReadyCheck.Model.of(json, item));
+                new CustomReadyCheck(definition, item instanceof GenericKubernetesResource);
         if (check.dropsStatus()) {
             throw new AssertionError(
                     asked.title()
@@ -119,49 +111,39 @@ final class Waiting {
         // Fabric8 passes every watch event through the class that is registered for its kind.
         boolean lossy =
                 json.getRegisteredKubernetesResource(item.getApiVersion(), item.getKind()) != null;
-        return awaitCustom(check, lossy);
+        return await(
+                check::isReady,
+                lossy,
+                now -> notReady(now) + "\n  It needs " + check.awaited(now) + ". " + ADVICE);
     }
 
-    private Tree awaitCustom(CustomReadyCheck check, boolean lossy) {
-        Function<Tree, String> message =
-                now -> notReady(now) + "\n  It needs " + check.awaited(now) + ". " + ADVICE;
-        Tree before = new Tree(null);
-        while (true) {
-            Tree found = await(now -> check.judge(now) != Readiness.UNREADY, lossy, message);
-            if (check.judge(found) == Readiness.READY) {
-                return found;
-            }
-            Predicate<Tree> changed =
-                    now ->
-                            check.judge(now) != Readiness.UNCLEAR
-                                    || !now.at("status").equals(found.at("status"));
-            Duration settled = elapsed().plus(SETTLING);
-            boolean inTime = settled.compareTo(limit) <= 0;
-            Tree last =
-                    elapsed().compareTo(limit) >= 0
-                            ? found
-                            : readUntil(changed, lossy, inTime ? settled : limit, now -> now);
-            if (!changed.test(last)) {
-                // At the limit, a steady state is enough: a counter beside it may never rest.
-                if (!inTime
-                        && before.has()
-                        && !StatusFields.states(before).equals(StatusFields.states(last))) {
-                    throw new AssertionError(message.apply(last));
-                }
-                warnOfUnclear(last);
-                return last;
-            }
-            before = found;
+    private Tree readyBuiltIn() {
+        Predicate<Tree> ready = now -> ReadyCheck.isReady(now, controllers);
+        Tree found = await(ready.or(ReadyCheck::hasEndedForGood), false, this::notReady);
+        if (!ready.test(found)) {
+            throw new AssertionError(
+                    "%s has %s, so it will never be ready: %s"
+                            .formatted(
+                                    asked.title(),
+                                    found.text("status", "phase").equals("Succeeded")
+                                            ? "ended"
+                                            : "failed",
+                                    Report.onObject(client, controllers, found)));
         }
-    }
-
-    /** Quotes nothing from the status, which may hold a Secret's values. */
-    private static void warnOfUnclear(Tree item) {
-        if (WARNED.add(item.groupKind() + StatusFields.states(item))) {
-            Warnings.print(
-                    "awaitReady can't tell from its status whether %s is ready, and accepts it because its state has stopped changing. %s"
-                            .formatted(item.title(), ADVICE));
+        LastWrites writes = new LastWrites(client, controllers);
+        if (writes.areOver(found)) {
+            return found;
         }
+        // A preStop hook may outlast the limit. The rollout is complete all the same.
+        return readUntil(
+                ready.and(writes::areOver),
+                true,
+                last -> {
+                    if (!ready.test(last)) {
+                        throw new AssertionError(notReady(last));
+                    }
+                    return last;
+                });
     }
 
     private String notReady(Tree now) {
@@ -203,23 +185,21 @@ final class Waiting {
         }
     }
 
-    /**
-     * A namesake may belong to another test and stay for ever: if it isn't being deleted, or if it
-     * is left over in a deleted namespace.
-     */
+    /** A namesake in a deleted namespace may be left over from another test, and stay for ever. */
     private void awaitNamesake(Tree other) {
+        if (!ReadyCheck.isAlive(Tree.get(client, "/api/v1/namespaces/" + other.namespace()))) {
+            return;
+        }
         if (ReadyCheck.isAlive(other)) {
-            Warnings.print(
+            throw new AssertionError(
                     "awaitDeleted got %s without a namespace and looked in default, but %s exists; pass what create() returned"
                             .formatted(asked.title(), other.title()));
-        } else if (ReadyCheck.isAlive(
-                Tree.get(client, "/api/v1/namespaces/" + other.namespace()))) {
-            awaitDeleted(
-                    client,
-                    controllers,
-                    json.convertValue(other.map(), GenericKubernetesResource.class),
-                    limit);
         }
+        awaitDeleted(
+                client,
+                controllers,
+                json.convertValue(other.map(), GenericKubernetesResource.class),
+                limit);
     }
 
     private Stream<Tree> namesakes(HasMetadata item) {
@@ -251,7 +231,7 @@ final class Waiting {
 
     private Stream<String> plurals(HasMetadata item) {
         return item instanceof GenericKubernetesResource
-                ? ClusterObjects.plural(client, asked).stream()
+                ? ClusterObjects.resource(client, asked).stream().map(each -> each.text("name"))
                 : Stream.of(item.getPlural());
     }
 
@@ -259,14 +239,9 @@ final class Waiting {
         return readUntil(
                 condition,
                 lossy,
-                limit,
                 last -> {
                     throw new AssertionError(message.apply(last));
                 });
-    }
-
-    private Duration elapsed() {
-        return Duration.ofNanos(System.nanoTime() - start);
     }
 
     /**
@@ -274,17 +249,15 @@ final class Waiting {
      * So its result only counts if it is newer than a consistent read.
      *
      * @param lossy whether watch events may lack fields, so that only reads count
-     * @param end counts from the start of the whole wait
-     * @param atEnd makes the result from the last read if the condition doesn't hold by then
+     * @param atEnd makes the result from the last read if the time runs out
      */
-    private Tree readUntil(
-            Predicate<Tree> condition, boolean lossy, Duration end, UnaryOperator<Tree> atEnd) {
+    private Tree readUntil(Predicate<Tree> condition, boolean lossy, UnaryOperator<Tree> atEnd) {
         while (true) {
             Tree now = Tree.of(json, resource.get());
             if (condition.test(now)) {
                 return now;
             }
-            long leftMillis = end.minus(elapsed()).toMillis();
+            long leftMillis = limit.minusNanos(System.nanoTime() - start).toMillis();
             if (leftMillis <= 0) {
                 return atEnd.apply(now);
             }

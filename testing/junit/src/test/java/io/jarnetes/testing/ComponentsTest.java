@@ -80,6 +80,39 @@ class ComponentsTest {
     }
 
     @Test
+    void aWebhookInSimulatedPodsRefusesLoadedObjectsUnlessItIsSkipped() throws IOException {
+        Path file =
+                Files.writeString(
+                        dir.resolve("guarded.yaml"),
+                        """
+                        apiVersion: v1
+                        kind: Service
+                        metadata: {name: guard}
+                        spec: {selector: {app: guard}, ports: [{port: 443}]}
+                        ---
+                        apiVersion: admissionregistration.k8s.io/v1
+                        kind: ValidatingWebhookConfiguration
+                        metadata: {name: guard}
+                        webhooks:
+                          - name: guard.example.org
+                            admissionReviewVersions: [v1]
+                            sideEffects: None
+                            clientConfig: {service: {namespace: default, name: guard}}
+                            rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [secrets]}]
+                        ---
+                        {apiVersion: v1, kind: Secret, metadata: {name: checked}}
+                        """);
+        String skip = "--kube-apiserver-arg=skip-simulated-webhooks=true";
+        JarnetesCluster.Builder builder = JarnetesCluster.builder().load(file.toString());
+        assertThatThrownBy(builder::start)
+                .hasMessageContainingAll(
+                        "Secret checked", "guard.example.org", skip, "redirectWebhooks");
+        try (JarnetesCluster cluster = builder.flags(skip).start()) {
+            assertThat(cluster.client().secrets().withName("checked").get()).isNotNull();
+        }
+    }
+
+    @Test
     void flagsChooseAdmissionAuditAndProfiles() throws IOException {
         Path policy =
                 Files.writeString(

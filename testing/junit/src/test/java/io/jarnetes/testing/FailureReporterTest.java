@@ -91,11 +91,7 @@ class FailureReporterTest {
                 .containsOnlyOnce("WatchList=false")
                 .containsOnlyOnce("webhook for Toy has only simulated Pods. To serve it")
                 .containsOnlyOnce("this NetworkPolicy is not enforced")
-                .contains(
-                        "create shops in ",
-                        "redirectWebhooks",
-                        "kubectl would refuse: unknown field \"misspelt\"",
-                        "the CRDs of cert-manager.io aren't loaded")
+                .contains("create shops in ", "redirectWebhooks")
                 .doesNotContain("--workers");
         assertThat(output).doesNotContain("ShopCase.passes", "ShopCase.aborted");
     }
@@ -163,10 +159,10 @@ class FailureReporterTest {
 
         @Test
         @Order(1)
-        void passes(KubernetesClient client) {
+        void passes(JarnetesCluster cluster, KubernetesClient client) {
             assertThatThrownBy(() ->
                             Manifests.load(
-                                    client,
+                                    cluster,
                                     List.of("needs-conversion.yaml"),
                                     () -> {},
                                     JarnetesCluster.PATIENCE))

@@ -3,7 +3,6 @@ package io.jarnetes.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -19,14 +18,18 @@ import java.util.Objects;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("e2e")
 class ManifestsTest {
 
-    private static final KubernetesSerialization JSON = new KubernetesSerialization();
+    private static final JarnetesCluster CLUSTER = JarnetesCluster.builder().apiOnly().start();
     private static final String AS_JSON =
             "{\t\"apiVersion\": \"v1\", \"kind\": \"Pod\", \"metadata\": {\"name\": \"a\"}}";
 
@@ -34,6 +37,19 @@ class ManifestsTest {
 
     ManifestsTest(@TempDir Path dir) {
         this.dir = dir;
+    }
+
+    @AfterAll
+    static void stop() {
+        CLUSTER.close();
+    }
+
+    private static void load(Path location) {
+        Manifests.load(
+                CLUSTER,
+                List.of(location.toString()),
+                () -> CLUSTER.save("loading"),
+                JarnetesCluster.PATIENCE);
     }
 
     private static String pod(String name) {
@@ -47,7 +63,7 @@ class ManifestsTest {
     }
 
     private static List<String> titles(Object location, @Nullable ClassLoader loader) {
-        return Manifests.read(JSON, List.of(location.toString()), loader).stream()
+        return Manifests.read(CLUSTER, List.of(location.toString()), loader).stream()
                 .map(each -> each.object().title())
                 .toList();
     }
@@ -68,11 +84,6 @@ class ManifestsTest {
     void aFolderMayHoldOtherFiles() throws IOException {
         write("README.md", "a: b: c");
         write("._a.yaml", "\0");
-        write(
-                "kustomization.yaml",
-                "apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization");
-        write("Chart.yaml", "apiVersion: v2\nname: shop");
-        write("patch.yaml", "- {op: remove, path: /spec}");
         write("empty.yaml", "");
         assertThatThrownBy(() -> titles(dir, null))
                 .hasMessageStartingWith(dir + " can't be loaded: the folder has no");
@@ -121,7 +132,7 @@ class ManifestsTest {
                         "%YAML 1.1\n---\n" + pod("a"),
                         "{apiVersion: v1, kind: PodList, items: [{metadata: {name: a}}]}",
                         "\n" + AS_JSON,
-                        "[" + AS_JSON + "]")) {
+                        AS_JSON + AS_JSON)) {
             Files.writeString(
                     dir.resolve("a.yaml"),
                     "\uFEFF" + text.replace("\n", "\r\n"),
@@ -143,6 +154,12 @@ class ManifestsTest {
                         "the document at line 4 has no apiVersion",
                         pod("a") + "spec: {}",
                         "Pod a differs from the one in " + first,
+                        "apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization",
+                        "the output of kustomize",
+                        "apiVersion: v2\nname: shop",
+                        "has no kind, no metadata. If this file isn't a manifest",
+                        "[" + AS_JSON + "]",
+                        "has no apiVersion",
                         "a\0",
                         "save the file as UTF-8");
         for (Map.Entry<String, String> error : errors.entrySet()) {
@@ -153,40 +170,78 @@ class ManifestsTest {
                     .hasMessageContaining(error.getValue())
                     .hasMessageNotContaining("hunter2");
         }
+        assertThatThrownBy(() -> titles(write("empty.yaml", "# nothing"), null))
+                .hasMessageEndingWith("there are no objects");
         assertThatThrownBy(() -> titles("crds/*.yaml", null)).hasMessageEndingWith("or wildcard");
         assertThatThrownBy(() -> titles("none", null))
                 .hasMessageStartingWith("none can't be loaded: there is no such");
     }
 
     @Test
-    void onlyAWebhookInPodsLosesItsPlaceInAFile() throws IOException {
-        String file =
-                """
-                - {apiVersion: v1, kind: Service, metadata: {name: real}}
-                - {apiVersion: v1, kind: Service, metadata: {name: pods}, spec: {selector: {a: b}}}
-                - {apiVersion: admissionregistration.k8s.io/v1, kind: Check, metadata: {name: a}, webhooks: [HOOK]}
-                - {apiVersion: v1, kind: Namespace, metadata: {name: a}}
-                """;
-        String service = "{clientConfig: {service: {namespace: default, name: real}}}";
-        for (String hook : List.of("", "{clientConfig: {url: a}}", service)) {
-            assertThat(titles(write("a.yaml", file.replace("HOOK", hook)), null))
-                    .containsExactly("Service real", "Service pods", "Check a", "Namespace a");
-        }
-        assertThat(
-                        titles(
-                                write(
-                                        "a.yaml",
-                                        file.replace("HOOK", service.replace("real", "pods"))),
-                                null))
-                .containsExactly("Namespace a", "Service real", "Service pods", "Check a");
+    void aWebhookChecksWhatFollowsItsFileOrFolder() throws IOException {
+        String check =
+                "{apiVersion: admissionregistration.k8s.io/v1, kind: Check, metadata: {name: a},"
+                        + " webhooks: [{clientConfig: {service: {namespace: a, name: pods}}}]}\n";
+        assertThat(titles(write("in/a.yaml", check + "---\n" + pod("a")), null))
+                .containsExactly("Check a", "Pod a");
+        List<String> both =
+                List.of(dir.resolve("in").toString(), write("b.yaml", pod("b")).toString());
+        assertThat(Manifests.read(CLUSTER, both, null))
+                .map(each -> each.object().title())
+                .containsExactly("Pod a", "Check a", "Pod b");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    v1, kind: ConfigMap, date: {a: b} | unknown field "date"
+                    v1, kind: ConfigMap, date: null | unknown field "date"
+                    v1, kind: ConfigMap, data: {a: b, a: c} | the key "a" occurs twice
+                    v1, kind: ConfigMap, data: {port: 80} | cannot unmarshal number
+                    v1, kind: ConfigMap, data: {debug: yes} | cannot unmarshal bool
+                    v1, kind: Namespace, misspelt: true | unknown field "misspelt"
+                    cert-manager.io/v1, kind: Issuer | Issuer default: the cluster doesn't serve
+                    """)
+    void mistakesAreRefused(String fields, String message) throws IOException {
+        Path file = write("a.yaml", "{metadata: {name: default}, apiVersion: " + fields + "}");
+        assertThatThrownBy(() -> load(dir))
+                .hasMessageStartingWith(file + " can't be loaded: ")
+                .hasMessageContaining(message);
     }
 
     @Test
-    void nothingIsLeftOutSilently() throws IOException {
+    void whatKubectlTakesIsLoaded() throws IOException {
+        load(
+                write(
+                        "a.yaml",
+                        """
+                        apiVersion: v1
+                        kind: Pod
+                        metadata: {name: a, resourceVersion: "7", annotations: {by: José}}
+                        spec:
+                          hostNetwork: yes
+                          containers: [{name: a, image: a, resources: {limits: {cpu: 0.5}}}]
+                          volumes: [{name: a, secret: {secretName: a, defaultMode: 0400}}]
+                        ---
+                        apiVersion: rbac.authorization.k8s.io/v1
+                        kind: ClusterRole
+                        metadata: {name: view, namespace: ignored, labels: {patched: "yes"}}
+                        """));
+        Tree pod = Tree.get(CLUSTER.client(), "/api/v1/namespaces/default/pods/a");
+        assertThat(pod.text("metadata", "annotations", "by")).isEqualTo("José");
+        assertThat(pod.text("spec")).contains("hostNetwork=true", "cpu=500m", "defaultMode=256");
+        assertThat(CLUSTER.client().rbac().clusterRoles().withLabel("patched").list().getItems())
+                .hasSize(1);
+    }
+
+    @Test
+    void theClassPathComesFirst() throws IOException {
         String folder = "src/test/resources/shop-operator/crds";
         write(
                 folder + "/a.yaml",
-                "{apiVersion: a.org/v1, kind: AllowList, metadata: {name: a}, items: []}\n---\nKind: Pod\nmetadata: {}");
+                "{apiVersion: a.org/v1, kind: AllowList, metadata: {name: a}, items: []}");
         PrintStream err = System.err;
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         System.setErr(new PrintStream(output, true, StandardCharsets.UTF_8));
@@ -197,8 +252,6 @@ class ManifestsTest {
         } finally {
             System.setErr(err);
         }
-        assertThat(output.toString(StandardCharsets.UTF_8))
-                .contains("the document at line 2 of ")
-                .containsOnlyOnce("write ./" + folder);
+        assertThat(output.toString(StandardCharsets.UTF_8)).containsOnlyOnce("write ./" + folder);
     }
 }

@@ -102,6 +102,8 @@ class ReadyCheckTest {
                     false | v1 PersistentVolumeClaim | phase: Pending
                     false | v1 PersistentVolume | phase: Pending
                     false | v1 Endpoints | ''
+                    false | certificates.k8s.io/v1 CertificateSigningRequest | conditions: [{type: Denied}]
+                    true | certificates.k8s.io/v1 CertificateSigningRequest | certificate: Cg==
                     false | apps/v1 StatefulSet | seen: 3, replicas: 2, readyReplicas: 1
                     """)
     void otherKinds(boolean ready, String type, String status) {
@@ -129,6 +131,13 @@ class ReadyCheckTest {
         assertThat(ReadyCheck.isReady(item, controllers(false, "*,-" + name))).isTrue();
         assertThat(ReadyCheck.isReady(item, controllers(false, name))).isFalse();
         assertThat(ReadyCheck.isReady(item, controllers(false, "*,-job"))).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, ''", "true, 'ingress: [{hostname: a}]'"})
+    void aLoadBalancerNeedsAnAddress(boolean ready, String status) {
+        Tree service = item("v1 Service", "type: LoadBalancer", "loadBalancer: {" + status + "}");
+        assertThat(ReadyCheck.isReady(service, Controllers.ALL)).isEqualTo(ready);
     }
 
     private static Controllers controllers(boolean apiOnly, String selection) {

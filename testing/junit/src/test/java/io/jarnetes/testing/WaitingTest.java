@@ -19,9 +19,6 @@ import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.Interceptor;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Version;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -33,7 +30,6 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -179,16 +175,30 @@ class WaitingTest {
     }
 
     @Test
-    void anUnknownStateIsAcceptedOnceItRests() {
+    void anUnknownStateIsNotReady() {
         Shop shop = createShop("unknown");
-        writeStatus(shop, "{'phase': 'Forwarding'}");
-        long start = System.nanoTime();
-        assertThat(Stderr.of(() -> CLUSTER.awaitReady(shop, Duration.ofHours(1))))
-                .contains("Shop default/unknown", "awaitReady(item, predicate)");
-        assertThat(Duration.ofNanos(System.nanoTime() - start))
-                .isGreaterThan(Duration.ofMillis(1990));
-        assertThat(Stderr.of(() -> CLUSTER.awaitReady(shop, Duration.ZERO)))
-                .doesNotContain("awaitReady");
+        writeStatus(shop, "{'phase': 'SyncFailed'}");
+        assertNotReady(shop, "phase=SyncFailed", "awaitReady(item, predicate)");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    batch/v1, kind: Job, spec: {backoffLimit: 0, template: {spec: POD}} | BackoffLimitExceeded
+                    v1, kind: Pod, spec: POD | Pod default/failing
+                    """)
+    void aFailureEndsTheWaitWithItsCause(String fields, String cause) {
+        String pod =
+                "{restartPolicy: Never, containers: [{name: a, image: a, command: [sh, -c, exit 3]}]}";
+        HasMetadata item =
+                client.resource(
+                                "--- {metadata: {name: failing}, apiVersion: %s}"
+                                        .formatted(fields.replace("POD", pod)))
+                        .create();
+        assertThatThrownBy(() -> CLUSTER.awaitReady(item))
+                .hasMessageContainingAll("has failed", cause, "container a exited with 3");
     }
 
     @Test
@@ -237,18 +247,6 @@ class WaitingTest {
                 .hasMessageNotContainingAny("default/image", "can't be");
     }
 
-    @Test
-    void aRefusedManifestIsNamed(@TempDir Path dir) throws IOException {
-        Path file =
-                Files.writeString(
-                        dir.resolve("a.yaml"),
-                        "{apiVersion: a.org/v1, kind: Unknown, metadata: {name: a}}");
-        assertThatThrownBy(() ->
-                        Manifests.load(client, List.of(dir.toString()), () -> {}, Duration.ZERO))
-                .hasMessageStartingWith(
-                        file + " can't be loaded: Unknown a: the cluster doesn't serve");
-    }
-
     /** The class drops the observed generation, so every watch event looks ready. */
     @Test
     void aTypedWaitWatchesInsteadOfPolling() throws Exception {
@@ -289,7 +287,10 @@ class WaitingTest {
     }
 
     private void report(Shop shop, int generation) {
-        writeStatus(shop, "{'url': 'v%1$d', 'observedGeneration': %1$d}".formatted(generation));
+        writeStatus(
+                shop,
+                "{'url': 'v%1$d', 'ready': true, 'observedGeneration': %1$d}"
+                        .formatted(generation));
     }
 
     @ParameterizedTest
@@ -332,7 +333,8 @@ class WaitingTest {
                         .create();
         ConfigMap made = client.resource(local).inNamespace("other").create();
         assertNotReady(local, "names no namespace");
-        CLUSTER.awaitDeleted(local, Duration.ZERO);
+        assertThatThrownBy(() -> CLUSTER.awaitDeleted(local, Duration.ZERO))
+                .hasMessageContaining("but ConfigMap other/held exists");
         assertThatThrownBy(() -> CLUSTER.awaitDeleted(made, Duration.ZERO))
                 .hasMessageEndingWith("Nobody has asked to delete it. Its owners: none");
         client.resource(made).delete();

@@ -1,6 +1,7 @@
 package io.jarnetes.base.yaml;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -72,6 +73,23 @@ public final class Yaml {
         if (document == null) {
             return new Document(JsonTrees.of(null), null);
         }
+        return decode(document);
+    }
+
+    /**
+     * Reads all documents of a text.
+     *
+     * @throws YamlException if it can't be read
+     */
+    public static List<Document> all(String text) throws YamlException {
+        List<Document> documents = new ArrayList<>();
+        for (YamlNode node : DocumentParser.all(text)) {
+            documents.add(decode(node));
+        }
+        return documents;
+    }
+
+    private static Document decode(YamlNode document) throws YamlException {
         NodeDecoder decoder = new NodeDecoder();
         Object value = decoder.decode(document);
         return new Document(JsonTrees.of(value), decoder.strictError());
