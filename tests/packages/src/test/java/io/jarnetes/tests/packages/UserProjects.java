@@ -129,18 +129,31 @@ final class UserProjects {
         return maven("", project, arguments);
     }
 
-    /** Runs tests that must find the runtime in their dependencies, and get no installed Java. */
+    /**
+     * Runs tests that must find the runtime in their dependencies, and get no installed Java for
+     * it. They run on Java 17, the oldest that the guide allows, if the machine has one.
+     */
     Tools.Result testWithOwnRuntime(Path project) {
-        return maven("unset JARNETES_RUNTIME", project, "test -Djarnetes.java.home=none");
+        String preparation =
+                """
+                unset JARNETES_RUNTIME
+                homes=() oldest=$JAVA_HOME
+                list_jdks
+                for home in "${homes[@]}"; do
+                  if read_feature "$home" && [ "$feature" = 17 ]; then oldest=$home; fi
+                done
+                """;
+        return maven(
+                preparation, project, "test -Djarnetes.java.home=none \"-Djvm=$oldest/bin/java\"");
     }
 
     private Tools.Result maven(String preparation, Path project, String arguments) {
         return tools.run(
                 """
+                top=%s && . $top/hack/lib/java && . $top/hack/lib/build && need_maven && cd %s || exit
                 %s
-                top=%s && . $top/hack/lib/java && . $top/hack/lib/build && need_maven && cd %s &&
                 short_maven -Dmaven.repo.local=%s/m2 "-DargLine=${short_run_flags[*]}" %s
                 """
-                        .formatted(preparation, Checkout.root(), project, dir, arguments));
+                        .formatted(Checkout.root(), project, preparation, dir, arguments));
     }
 }

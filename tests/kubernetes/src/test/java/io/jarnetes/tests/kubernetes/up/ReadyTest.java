@@ -79,7 +79,8 @@ class ReadyTest {
             assertThat(Files.size(dir.resolve("pki/admin.key"))).as("RSA").isGreaterThan(1000);
             assertThat(tools().ok("kubectl get clusterrole view -o jsonpath={.rules}"))
                     .contains("pods");
-            tools().ok("kubectl --warnings-as-errors get pods -n kube-system");
+            tools().ok("kubectl --warnings-as-errors get pods,deploy,ds,cm -n kube-system");
+            tools().ok("kubectl --warnings-as-errors get pods --all-namespaces");
             tools().ok("kubectl --warnings-as-errors get node controlplane --ignore-not-found");
 
             tools().ok("kubectl create quota none --hard=pods=0");
