@@ -49,8 +49,8 @@ public final class SchemaFieldManager implements FieldManager {
         // If nobody has tracked the object's fields so far, only an apply begins to.
         boolean tracked = old == null || !entries.isEmpty();
         if (!tracked
-                || !TypedConfig.isTrackable(target.shape(), after)
-                || !TypedConfig.isTrackable(target.shape(), before)) {
+                || !TypedConfig.errorsInObject(target.shape(), after).isEmpty()
+                || !TypedConfig.errorsInObject(target.shape(), before).isEmpty()) {
             ManagedEntry.write(object, List.of());
             return;
         }

@@ -33,18 +33,12 @@ final class TypedConfig {
     }
 
     /**
-     * The errors in a whole object, whose lists may have duplicates. Built-in kinds always fit,
-     * because they were decoded by their type.
+     * The errors in a whole object, whose lists may have duplicates. Built-in kinds were decoded by
+     * their type, so they fit unless an item lacks its keys.
      */
     static String errorsInObject(Shape shape, ObjectNode object) {
-        return shape instanceof BuiltInShape ? "" : new TypedConfig(false).text(shape, object);
-    }
-
-    /** Whether an update's fields can be recorded. An item without its keys has no name. */
-    static boolean isTrackable(Shape shape, ObjectNode object) {
-        return shape instanceof BuiltInShape
-                ? itemsHaveKeys(shape, object)
-                : errorsInObject(shape, object).isEmpty();
+        boolean fits = shape instanceof BuiltInShape && itemsHaveKeys(shape, object);
+        return fits ? "" : new TypedConfig(false).text(shape, object);
     }
 
     /** Every write checks this, so it skips scalars and atomic parts. */

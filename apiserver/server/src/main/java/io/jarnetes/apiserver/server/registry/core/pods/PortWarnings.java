@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
-/** Warnings about ports of a pod's containers that conflict. */
+/** Warnings about ports of a pod's containers that conflict, or have no effect. */
 final class PortWarnings {
 
     private final Map<String, List<Field>> byNumber = new HashMap<>();
@@ -19,8 +19,21 @@ final class PortWarnings {
     void warn(Field spec) {
         List<Field> ports = new ArrayList<>();
         PodLists.regularContainers(spec).forEach(each -> ports.addAll(each.at("ports").items()));
+        ports.forEach(PortWarnings::hostIp);
         ports.forEach(this::number);
         ports.forEach(this::name);
+    }
+
+    private static void hostIp(Field port) {
+        if (!port.at("hostIP").empty() && port.at("hostPort").number() == 0) {
+            port.warn(
+                    "hostIP set without hostPort: {Name:%s HostPort:0 ContainerPort:%s Protocol:%s HostIP:%s}"
+                            .formatted(
+                                    port.at("name").text(),
+                                    port.at("containerPort").number(),
+                                    port.at("protocol").text(),
+                                    port.at("hostIP").text()));
+        }
     }
 
     private void number(Field port) {
