@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.schema.ResourceTable;
@@ -22,6 +23,7 @@ import java.util.Base64;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.Extension;
@@ -80,6 +82,75 @@ class BetaKindsTest {
             } else {
                 Files.write(TRANSCRIPT, actual);
             }
+        }
+    }
+
+    @Test
+    void deprecatedVersionsWarn() throws Exception {
+        try (ReadyApi api = new ReadyApi(dir, new FakeEtcdKv(), BETA)) {
+            assertThat(
+                            api.call(
+                                            "GET",
+                                            "/apis/storage.k8s.io/v1beta1/volumeattributesclasses",
+                                            "")
+                                    .headers())
+                    .containsValue(
+                            "299 - \"storage.k8s.io/v1beta1 VolumeAttributesClass is deprecated in v1.34+, unavailable in v1.37+; use storage.k8s.io/v1 VolumeAttributesClass\"");
+            assertThat(
+                            api.call("GET", "/apis/resource.k8s.io/v1beta2/devicetaintrules", "")
+                                    .headers()
+                                    .values())
+                    .noneMatch(value -> value.contains("deprecated"));
+        }
+    }
+
+    @Test
+    void aBundleOfASignerNeedsThePermissionToAttest() throws Exception {
+        KeyPair ca = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
+        byte[] anchor =
+                certificate(ca.getPublic().getEncoded(), 0, 90)
+                        .addExtension(Extension.basicConstraints, true, new BasicConstraints(true))
+                        .build(new JcaContentSignerBuilder("Ed25519").build(ca.getPrivate()))
+                        .getEncoded();
+        String bundle =
+                """
+                {"metadata":{"name":"example.com:s:a"},"spec":{"signerName":"example.com/s",
+                 "trustBundle":"-----BEGIN CERTIFICATE-----\\n%s\\n-----END CERTIFICATE-----\\n"}}
+                """
+                        .formatted(Base64.getEncoder().encodeToString(anchor));
+        String rbac = "/apis/rbac.authorization.k8s.io/v1/";
+        String role =
+                "{kind: ClusterRole, apiVersion: rbac.authorization.k8s.io/v1, metadata: {name: a}, rules: [{apiGroups: [certificates.k8s.io], resources: [clustertrustbundles, signers], verbs: [%s]}]}";
+        Map<String, String> eve =
+                Map.of(
+                        "Authorization",
+                        "Bearer admin",
+                        "Impersonate-User",
+                        "eve",
+                        "Content-Type",
+                        "application/json");
+        try (ReadyApi api = new ReadyApi(dir, new FakeEtcdKv(), BETA)) {
+            Supplier<ServedClient.Reply> create =
+                    () ->
+                            assertDoesNotThrow(() ->
+                                    api.client.call(
+                                            "POST",
+                                            "/apis/certificates.k8s.io/v1beta1/clustertrustbundles",
+                                            eve,
+                                            bundle));
+            api.apply(rbac + "clusterroles/a", role.formatted("create"));
+            api.ok(
+                    "POST",
+                    rbac + "clusterrolebindings",
+                    "{'metadata':{'name':'a'},'roleRef':{'kind':'ClusterRole','name':'a'},'subjects':[{'kind':'User','name':'eve'}]}");
+            Eventually.until(
+                    "the plugin's refusal",
+                    () ->
+                            create.get()
+                                    .body()
+                                    .contains("user not permitted to attest for signerName"));
+            api.apply(rbac + "clusterroles/a", role.formatted("create, attest"));
+            Eventually.until("the permission", () -> create.get().status() == 201);
         }
     }
 

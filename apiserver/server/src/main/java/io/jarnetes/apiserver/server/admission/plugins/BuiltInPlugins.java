@@ -43,6 +43,7 @@ public final class BuiltInPlugins {
                 new RuntimeClassPlugin(listers),
                 new CertificatePlugins.Approval(authorizer),
                 new CertificatePlugins.Signing(authorizer),
+                new CertificatePlugins.Attest(authorizer),
                 new CertificatePlugins.Subject(),
                 DefaultClasses.ingress(listers),
                 new PodTopologyLabels(listers),

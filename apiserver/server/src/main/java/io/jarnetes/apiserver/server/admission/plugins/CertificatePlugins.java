@@ -12,10 +12,12 @@ import io.jarnetes.pki.SigningRequests;
 import io.jarnetes.text.GoQuote;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
- * Checks who may approve and sign CertificateSigningRequests of a signer, and refuses requests for
- * a client certificate of {@code system:masters}.
+ * Checks who may approve and sign CertificateSigningRequests of a signer, and who may write its
+ * ClusterTrustBundles. Refuses requests for a client certificate of {@code system:masters}.
  */
 final class CertificatePlugins {
 
@@ -74,6 +76,45 @@ final class CertificatePlugins {
                 String signer = Trees.text(attributes.oldObject(), "spec", "signerName");
                 require(authorizer, attributes, "sign", signer);
             }
+        }
+    }
+
+    /** ClusterTrustBundleAttest. */
+    record Attest(Authorizer authorizer) implements AdmissionPlugin {
+
+        @Override
+        public String name() {
+            return "ClusterTrustBundleAttest";
+        }
+
+        @Override
+        public boolean handles(Operation operation) {
+            return operation == Operation.CREATE || operation == Operation.UPDATE;
+        }
+
+        @Override
+        public void validate(AdmissionAttributes attributes) {
+            if (!attributes.isResource(GROUP, "clustertrustbundles")) {
+                return;
+            }
+            String signer = Trees.text(attributes.object(), "spec", "signerName");
+            if (!signer.isEmpty()
+                    && changesContent(attributes)
+                    && !new SignerCheck(authorizer).allows(attributes.user(), "attest", signer)) {
+                throw Refusals.forbidden(
+                        attributes,
+                        "user not permitted to attest for signerName " + GoQuote.of(signer));
+            }
+        }
+
+        /** The garbage collector must be able to change owners and finalizers. */
+        private static boolean changesContent(AdmissionAttributes attributes) {
+            JsonNode old = attributes.oldObject();
+            JsonNode now = attributes.object();
+            return old == null
+                    || now == null
+                    || Stream.of("/spec", "/metadata/labels", "/metadata/annotations")
+                            .anyMatch(field -> !old.at(field).equals(now.at(field)));
         }
     }
 
