@@ -64,8 +64,20 @@ final class Catalog {
         }
     }
 
-    /** Names of upstream's controllers that don't exist here; naming one isn't an error. */
-    static final Set<String> UPSTREAM_ONLY =
+    /** Names of upstream's controllers that don't exist here; they can only be switched off. */
+    static final Set<String> MISSING =
+            Set.of(
+                    "selinux-warning-controller",
+                    "device-taint-eviction-controller",
+                    "persistentvolume-attach-detach-controller",
+                    "attachdetach",
+                    "legacy-serviceaccount-token-cleaner-controller",
+                    "legacy-service-account-token-cleaner");
+
+    /**
+     * Upstream skips these even if they are named, unless it has a cloud or a gate that we refuse.
+     */
+    private static final Set<String> UPSTREAM_ONLY =
             Set.of(
                     "service-lb-controller",
                     "service",
@@ -73,14 +85,8 @@ final class Catalog {
                     "route",
                     "cloud-node-lifecycle-controller",
                     "cloud-node-lifecycle",
-                    "selinux-warning-controller",
                     "storage-version-migrator-controller",
                     "storage-version-migrator",
-                    "device-taint-eviction-controller",
-                    "persistentvolume-attach-detach-controller",
-                    "attachdetach",
-                    "legacy-serviceaccount-token-cleaner-controller",
-                    "legacy-service-account-token-cleaner",
                     "kube-apiserver-serving-clustertrustbundle-publisher-controller",
                     "podcertificaterequest-cleaner-controller",
                     "podgroup-protection-controller",
@@ -231,6 +237,7 @@ final class Catalog {
             String name = word.startsWith("-") ? word.substring(1) : word;
             boolean known =
                     name.equals("*")
+                            || MISSING.contains(name)
                             || UPSTREAM_ONLY.contains(name)
                             || entries().stream()
                                     .anyMatch(entry ->

@@ -5,6 +5,7 @@ import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
+import io.jarnetes.base.flags.MissingFlags;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.controllermanager.framework.Settings;
 import io.jarnetes.controllermanager.framework.Tunable;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -74,13 +76,8 @@ public final class KubeControllerManager implements Program {
         }
         Log log = options.common.log(invocation);
         try {
-            Set<String> unknown = Catalog.unknown(options.controllers.get());
-            if (!unknown.isEmpty()) {
-                throw new IOException(
-                        "\""
-                                + unknown.iterator().next()
-                                + "\" is not in the list of known controllers");
-            }
+            options.checkSelection();
+            invocation.warn(log, options.common.check());
             return run(options.config(invocation.env(), headStart, log), log, invocation);
         } catch (IOException e) {
             return invocation.commandFailed(log, e, e.getMessage());
@@ -179,11 +176,10 @@ public final class KubeControllerManager implements Program {
 
         private void ignoreOthers() {
             common.ignore(
-                    "kube-api-qps=20",
+                    "kube-api-qps=20.0",
                     "kube-api-burst=30",
                     "authentication-tolerate-lookup-failure=false",
                     "contention-profiling=false",
-                    "leader-migration-config",
                     "cloud-config",
                     "cloud-provider",
                     "cluster-name=kubernetes",
@@ -193,23 +189,51 @@ public final class KubeControllerManager implements Program {
                     "route-reconciliation-period=10s",
                     "attach-detach-reconcile-sync-period=1m",
                     "mirroring-endpointslice-updates-batch-period=0s",
-                    "legacy-service-account-token-clean-up-period=8760h",
                     "flex-volume-plugin-dir=/usr/libexec/kubernetes/kubelet-plugins/volume/exec/",
                     "pv-recycler-increment-timeout-nfs=30",
                     "pv-recycler-minimum-timeout-hostpath=60",
                     "pv-recycler-minimum-timeout-nfs=300",
-                    "pv-recycler-pod-template-filepath-hostpath",
-                    "pv-recycler-pod-template-filepath-nfs",
                     "pv-recycler-timeout-increment-hostpath=30",
                     "concurrent-service-syncs=1",
                     "concurrent-device-taint-eviction-syncs=8",
                     "concurrent-resourceclaim-syncs=50",
-                    "enable-leader-migration=false",
                     "configure-cloud-routes=true",
                     "disable-attach-detach-reconcile-sync=false",
-                    "disable-force-detach-on-timeout=false",
-                    "enable-hostpath-provisioner=false",
-                    "unsupported-kube-api-over-localhost=false");
+                    "disable-force-detach-on-timeout=false");
+            String migration = "there is no cloud controller manager to migrate to";
+            common.refuse("enable-leader-migration=false", migration);
+            common.refuse("leader-migration-config", migration);
+            common.refuse(
+                    "legacy-service-account-token-clean-up-period=8760h",
+                    "unused tokens are never cleaned up");
+            common.refuse("pv-recycler-pod-template-filepath-hostpath", "PVs aren't recycled");
+            common.refuse("pv-recycler-pod-template-filepath-nfs", "PVs aren't recycled");
+            common.refuse(
+                    "enable-hostpath-provisioner=false", "only external provisioners create PVs");
+        }
+
+        /** Refuses controllers and cloud providers that can't run. */
+        void checkSelection() throws IOException {
+            Set<String> unknown = Catalog.unknown(controllers.get());
+            if (!unknown.isEmpty()) {
+                throw new IOException(
+                        "\""
+                                + unknown.iterator().next()
+                                + "\" is not in the list of known controllers");
+            }
+            for (String name : controllers.get()) {
+                if (Catalog.MISSING.contains(name)) {
+                    throw new IOException(
+                            MissingFlags.refusal(
+                                    controllers.name(), name, "it lacks this controller"));
+                }
+            }
+            Object cloud = Objects.requireNonNull(flags.find("cloud-provider")).get();
+            if (!cloud.equals("") && !cloud.equals("external")) {
+                throw new IOException(
+                        "cloud provider \"%s\" was specified, but built-in cloud providers are disabled. Please set --cloud-provider=external and migrate to an external cloud provider"
+                                .formatted(cloud));
+            }
         }
 
         private Flag<String> file(String name, String usage) {
@@ -269,8 +293,7 @@ public final class KubeControllerManager implements Program {
         }
 
         private @Nullable Path authority(String flag) throws IOException {
-            return ComponentFlags.existing(
-                    java.util.Objects.requireNonNull(signers.get(flag)).get());
+            return ComponentFlags.existing(Objects.requireNonNull(signers.get(flag)).get());
         }
     }
 }

@@ -45,6 +45,13 @@ class HelpTest {
     }
 
     @Test
+    void aCloudProviderIsRefusedAsInUpstream() throws Exception {
+        assertThat(run("--cloud-provider=aws"))
+                .startsWith("1\n")
+                .contains("was specified, but built-in cloud providers are disabled");
+    }
+
+    @Test
     void zeroWorkersAreRejected() throws Exception {
         try (World world = new World()) {
             String master = world.server().config().server();

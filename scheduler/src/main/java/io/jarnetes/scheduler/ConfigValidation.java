@@ -1,6 +1,7 @@
 package io.jarnetes.scheduler;
 
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.scheduler.plugins.DefaultPlugins;
 import io.jarnetes.text.GoDuration;
 import io.jarnetes.text.GoQuote;
 import java.io.IOException;
@@ -124,6 +125,9 @@ final class ConfigValidation {
             }
             percentage(path + ".percentageOfNodesToScore", profile);
             plugins(path, profile);
+            errors.addAll(
+                    new PluginSelection(profile.path("plugins"))
+                            .errors(name.isEmpty() ? DefaultPlugins.SCHEDULER_NAME : name));
             arguments(path, profile.path("pluginConfig"));
             if (!names.add(name)) {
                 errors.add(path + ".schedulerName: Duplicate value: {}");
@@ -184,6 +188,12 @@ final class ConfigValidation {
                         where + ".args.defaultingType",
                         "\"System\"",
                         "when .defaultConstraints are not empty");
+            }
+            if (name.equals("VolumeBinding") && !args.path("shape").isEmpty()) {
+                invalid(
+                        where + ".args.shape",
+                        args.path("shape").toString().replace("\"u", "\"U").replace("\"s", "\"S"),
+                        "unexpected field `shape`, remove it or turn on the feature gate StorageCapacityScoring");
             }
             long hard = number(args, "hardPodAffinityWeight", 0);
             if (name.equals("InterPodAffinity") && (hard < 0 || hard > 100)) {

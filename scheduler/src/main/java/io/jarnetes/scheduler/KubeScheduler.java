@@ -48,27 +48,19 @@ public final class KubeScheduler implements Program {
                                 "How long a pod may stay unschedulable before it is retried in any"
                                         + " case");
         common.group("Scheduling", List.of(file, longest));
-        Flag<String> written =
-                common.flags()
-                        .string(
-                                "write-config-to",
-                                "",
-                                "Not supported yet: write the configuration to this file and exit");
+        common.refuse("write-config-to", "the configuration can't be written to a file");
         common.ignore(
-                "kube-api-qps=50",
+                "kube-api-qps=50.0",
                 "kube-api-burst=100",
                 "authentication-tolerate-lookup-failure=true",
-                "contention-profiling=true",
-                "unsupported-kube-api-over-localhost=false");
+                "contention-profiling=true");
         Optional<Integer> end = common.parse(invocation);
         if (end.isPresent()) {
             return end.get();
         }
         Log log = common.log(invocation);
         try {
-            if (!written.get().isEmpty()) {
-                throw new IOException("--write-config-to is not supported yet");
-            }
+            invocation.warn(log, common.check());
             return run(
                     config(common, file.get(), longest.get(), invocation.env(), log),
                     log,

@@ -1,6 +1,8 @@
 package io.jarnetes.scheduler;
 
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.GoQuote;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +40,51 @@ record PluginSelection(JsonNode plugins) {
                     "VolumeBinding",
                     "VolumeRestrictions",
                     "VolumeZone");
+
+    /** A step that can't be left out here while the plugin's main step runs. */
+    private record Step(String plugin, String point, String main) {}
+
+    private static final List<Step> INSEPARABLE =
+            List.of(
+                    new Step("InterPodAffinity", "preFilter", "filter"),
+                    new Step("NodePorts", "preFilter", "filter"),
+                    new Step("NodeResourcesFit", "preFilter", "filter"),
+                    new Step("PodTopologySpread", "preFilter", "filter"),
+                    new Step("VolumeBinding", "preFilter", "filter"),
+                    new Step("VolumeBinding", "reserve", "filter"),
+                    new Step("VolumeBinding", "preBind", "filter"),
+                    new Step("VolumeRestrictions", "preFilter", "filter"),
+                    new Step("InterPodAffinity", "preScore", "score"),
+                    new Step("PodTopologySpread", "preScore", "score"),
+                    new Step("TaintToleration", "preScore", "score"));
+
+    /** Messages about plugins that are disabled where upstream or we can't do without them. */
+    List<String> errors(String scheduler) {
+        List<String> errors = new ArrayList<>();
+        String prefix =
+                "initializing profiles: creating profile for scheduler name " + scheduler + ": ";
+        String profile = "for profile with scheduler name " + GoQuote.of(scheduler);
+        if (!isOn("PrioritySort", "queueSort")) {
+            errors.add(prefix + "only one queue sort plugin required " + profile + ", but got 0");
+        } else if (!isOn("DefaultBinder", "bind")) {
+            errors.add(prefix + "at least one bind plugin is needed " + profile);
+        }
+        // A profile that lists its plugins may forget this one. The API server binds no gated Pod.
+        if (!isOn("SchedulingGates", "preEnqueue") && !lists("multiPoint", "disabled", "*")) {
+            errors.add(
+                    prefix
+                            + "disabling SchedulingGates is not supported yet by Jarnetes; leave it enabled");
+        }
+        for (Step step : INSEPARABLE) {
+            if (isOn(step.plugin, step.main) && !isOn(step.plugin, step.point)) {
+                errors.add(
+                        prefix
+                                + "%s needs its step %s; enable it there, or disable it at %s too"
+                                        .formatted(step.plugin, step.point, step.main));
+            }
+        }
+        return errors;
+    }
 
     boolean isOn(String plugin, String point) {
         for (String where : List.of(point, "multiPoint")) {

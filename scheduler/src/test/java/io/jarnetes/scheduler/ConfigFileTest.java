@@ -246,6 +246,11 @@ class ConfigFileTest {
             delimiter = '|',
             textBlock =
                     """
+                    profiles: [{plugins: {queueSort: {disabled: [{name: "*"}]}}}] | only one queue sort plugin required for profile with scheduler name "default-scheduler", but got 0
+                    profiles: [{plugins: {bind: {disabled: [{name: "*"}]}}}] | at least one bind plugin is needed
+                    profiles: [{plugins: {multiPoint: {disabled: [{name: SchedulingGates}]}}}] | disabling SchedulingGates is not supported yet
+                    profiles: [{plugins: {preBind: {disabled: [{name: VolumeBinding}]}}}] | VolumeBinding needs its step preBind
+                    profiles: [{pluginConfig: [{name: VolumeBinding, args: {shape: [{score: 1}]}}]}] | [{"Score":1}]: unexpected field `shape`
                     extenders: [{urlPrefix: x}] | extenders are not supported yet
                     profiles: [{plugins: {filter: {enabled: [{name: Mine}]}}}] | "Mine" does not exist
                     profiles: [{pluginConfig: [{name: NodeAffinity, args: {added: {}}}]}] | unknown field "profiles[0].pluginConfig[0].args.added"
@@ -260,7 +265,7 @@ class ConfigFileTest {
     void pluginsCanBeEnabledAfterAllWereDisabled() throws IOException {
         String text =
                 file(
-                        "profiles: [{plugins: {multiPoint: {disabled: [{name: '*'}], enabled: [{name: TaintToleration}]}}}]");
+                        "profiles: [{plugins: {multiPoint: {disabled: [{name: '*'}], enabled: [{name: PrioritySort}, {name: TaintToleration}, {name: DefaultBinder}]}}}]");
         var profile = ConfigFile.parse(text, "f").profiles().getFirst();
         assertThat(profile.filters())
                 .extracting(filter -> filter.name())

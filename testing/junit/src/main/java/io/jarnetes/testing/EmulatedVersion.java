@@ -20,9 +20,7 @@ final class EmulatedVersion {
                 : Optional.of(version);
     }
 
-    /**
-     * The server only warns of a version that it lacks, but a matrix must not pass with another.
-     */
+    /** An older runtime may run another version instead, and a matrix must not pass with that. */
     static void require(String version, KubernetesClient client) {
         Matcher minor =
                 Pattern.compile("\"emulationMinor\":\\s*\"(\\d+)\"")

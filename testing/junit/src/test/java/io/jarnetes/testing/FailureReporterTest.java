@@ -34,7 +34,8 @@ import org.opentest4j.TestAbortedException;
 class FailureReporterTest {
 
     private static final String HEADING = "jarnetes: the cluster when ";
-    private static final String IGNORED_GATE = "--kube-apiserver-arg=feature-gates=WatchList=false";
+    private static final String IGNORED_GATE =
+            "--kube-apiserver-arg=feature-gates=WatchListClient=false";
 
     private static String output = "";
 
@@ -88,7 +89,7 @@ class FailureReporterTest {
                                 .collect(Collectors.joining("\n")))
                 .containsOnlyOnce("\"shops.example.org\" was skipped")
                 .containsOnlyOnce("\"optional.example.org\" was skipped")
-                .containsOnlyOnce("WatchList=false")
+                .containsOnlyOnce("WatchListClient=false")
                 .containsOnlyOnce("webhook for Toy has only simulated Pods. To serve it")
                 .containsOnlyOnce("this NetworkPolicy is not enforced")
                 .contains("create shops in ", "redirectWebhooks")

@@ -43,6 +43,13 @@ class VersionPropertyTest {
     }
 
     @Test
+    void aVersionOutOfRangeFailsTheStart() {
+        System.setProperty(EmulatedVersion.PROPERTY, "1.32");
+        assertThatThrownBy(JarnetesCluster::start)
+                .hasMessageContaining("emulation version 1.32 is not between [1.33, 1.36.0]");
+    }
+
+    @Test
     void aTestsOwnVersionWins() {
         List<String> own = List.of("--kube-apiserver-arg=emulated-version=1.35");
         assertThat(EmulatedVersion.of(new ClusterSettings(1, 2, false, false, List.of(), own)))

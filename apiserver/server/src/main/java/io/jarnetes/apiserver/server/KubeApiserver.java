@@ -137,13 +137,15 @@ public final class KubeApiserver implements Program {
                     "AnonymousAuth is not allowed with the AlwaysAllow authorizer. Resetting"
                             + " AnonymousAuth to false. You should use a different authorizer");
         }
+        ApiServerConfig config;
+        try {
+            config = flags.config().within(ComponentPorts.of(invocation.env()));
+        } catch (IllegalArgumentException e) {
+            return invocation.commandFailed(log, e, e.getMessage());
+        }
         invocation.warn(log, flags.warnings());
         log.info("Version: " + ServerVersion.GIT_VERSION);
-        try (ApiServer server =
-                start(
-                        flags.config().within(ComponentPorts.of(invocation.env())),
-                        invocation,
-                        log)) {
+        try (ApiServer server = start(config, invocation, log)) {
             started = server;
             server.watchMemory(sentence -> invocation.warn(log, List.of(sentence)));
             notifyServiceManager(invocation, log);

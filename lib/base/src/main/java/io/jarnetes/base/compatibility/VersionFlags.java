@@ -2,31 +2,42 @@ package io.jarnetes.base.compatibility;
 
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
-import io.jarnetes.base.flags.IgnoredFlags;
+import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The flags for versions and feature gates, which all three Kubernetes programs have. A version
- * that upstream would refuse only gets a warning, because earlier releases accepted any value.
- */
+/** The flags for versions and feature gates, which all three Kubernetes programs have. */
 public final class VersionFlags {
 
     public static final String EMULATED = "emulated-version";
     public static final String MIN_COMPATIBILITY = "min-compatibility-version";
     public static final String GATES = "feature-gates";
 
-    /** Upstream allows a "v" and a suffix, but no patch version other than 0. */
-    private static final String VERSION = "v?1\\.(\\d{1,4})(?:\\.0+)*+(?:[^.\\d].*)?";
+    /** Upstream allows a "v" and a suffix. */
+    private static final String VERSION = "v?(\\d{1,4})\\.(\\d{1,4})((?:\\.\\d++)*+)(?:[^.\\d].*)?";
 
     /**
-     * @param warnings about values without effect
-     * @param gateErrors in upstream's words
+     * The API behind a gate. Here only {@code --runtime-config} and the emulated version switch it.
+     *
+     * @param resource its plural
+     * @param setting the value of {@code --runtime-config} that inverts {@code served}
+     * @param limit what upstream's gate does besides serving the API, and we don't; or empty
      */
-    public record Result(
-            EffectiveVersion version, List<String> warnings, List<String> gateErrors) {}
+    public record GatedApi(String resource, boolean served, String setting, String limit) {}
+
+    private record Version(int major, int minor) {
+        boolean isBetween(int first, int last) {
+            return major == 1 && minor >= first && minor <= last;
+        }
+
+        String text() {
+            return major + "." + minor;
+        }
+    }
 
     private final Flag<List<String>> emulated;
     private final Flag<List<String>> minCompatibility;
@@ -38,60 +49,63 @@ public final class VersionFlags {
         gates = flags.stringArray(GATES, List.of(), "");
     }
 
-    public Result read() {
-        List<String> warnings = new ArrayList<>();
-        List<String> errors = new ArrayList<>();
+    /**
+     * @throws IllegalArgumentException with upstream's text
+     */
+    public EffectiveVersion version() {
+        int oldest = EffectiveVersion.OLDEST;
         int newest = EffectiveVersion.NEWEST;
-        int minor = minor(emulated, EffectiveVersion.OLDEST, newest, newest, warnings);
-        // Upstream's 1.36 doesn't go below 1.33 here, but a real 1.33 is compatible with 1.32.
-        int least =
-                minor(minCompatibility, EffectiveVersion.OLDEST - 1, minor, minor - 1, warnings);
-        EffectiveVersion version = new EffectiveVersion(minor, least);
-        if (gates.changed()) {
-            FeatureGates checked = new FeatureGates(version);
-            for (String setting : items(gates)) {
-                try {
-                    checked.set(setting);
-                } catch (IllegalArgumentException e) {
-                    errors.add(String.valueOf(e.getMessage()));
-                }
-            }
-            warnings.addAll(checked.warnings());
-        }
-        return new Result(version, warnings, errors);
-    }
-
-    /** The last valid value of a flag. */
-    private static int minor(
-            Flag<List<String>> flag, int first, int last, int usual, List<String> warnings) {
-        int chosen = 0;
-        List<String> ignored = new ArrayList<>();
-        for (String item : items(flag).reversed()) {
-            try {
-                int minor = parse(item, first, last);
-                if (chosen == 0) {
-                    chosen = minor;
-                } else if (chosen != minor) {
-                    ignored.add(
-                            IgnoredFlags.warning(flag.name(), item) + ": the last value counts");
-                }
-            } catch (IllegalArgumentException e) {
-                ignored.add(IgnoredFlags.warning(flag.name(), item) + ": " + e.getMessage());
-            }
-        }
-        int used = chosen == 0 ? usual : chosen;
-        ignored.forEach(warning -> warnings.add(warning + "; using 1." + used));
-        return used;
-    }
-
-    private static int parse(String item, int first, int last) {
-        Matcher parts = Pattern.compile(VERSION).matcher(withoutComponent(item, '='));
-        int minor = parts.matches() ? Integer.parseInt(parts.group(1)) : 0;
-        if (minor < first || minor > last) {
+        Version chosen = version(emulated, newest);
+        if (!chosen.isBetween(oldest, newest)) {
             throw new IllegalArgumentException(
-                    "it must be from 1." + first + " to 1." + last + ", without a patch version");
+                    "emulation version %s is not between [1.%s, 1.%s.0]"
+                            .formatted(chosen.text(), oldest, newest));
         }
-        return minor;
+        Version least = version(minCompatibility, chosen.minor - 1);
+        // Upstream's 1.36 doesn't go below 1.33 here, but a real 1.33 is compatible with 1.32.
+        if (!least.isBetween(oldest - 1, chosen.minor)) {
+            throw new IllegalArgumentException(
+                    "minCompatibilityVersion version %s is not between [1.%s, %s]"
+                            .formatted(least.text(), oldest - 1, chosen.text()));
+        }
+        return new EffectiveVersion(chosen.minor, least.minor);
+    }
+
+    /**
+     * @param apis by the name of their gate; empty for a program that serves none
+     * @return warnings about gates without effect
+     * @throws IllegalArgumentException if upstream refuses a gate, or it asks for other behaviour
+     */
+    public List<String> checkGates(Supplier<Map<String, GatedApi>> apis) {
+        return gates.changed()
+                ? new FeatureGates(version(), items(gates)).check(apis.get())
+                : List.of();
+    }
+
+    private static Version version(Flag<List<String>> flag, int usual) {
+        List<Version> given = items(flag).stream().map(VersionFlags::parse).toList();
+        if (given.size() > 1) {
+            throw new IllegalArgumentException(
+                    "duplicate version flag, kube=%s and kube=%s"
+                            .formatted(given.get(0).text(), given.get(1).text()));
+        }
+        return given.isEmpty() ? new Version(1, usual) : given.getFirst();
+    }
+
+    private static Version parse(String item) {
+        String text = withoutComponent(item, '=');
+        Matcher parts = Pattern.compile(VERSION).matcher(text);
+        if (!parts.matches()) {
+            throw new IllegalArgumentException(
+                    "could not parse " + GoQuote.of(text) + " as version");
+        }
+        Version version =
+                new Version(Integer.parseInt(parts.group(1)), Integer.parseInt(parts.group(2)));
+        if (!parts.group(3).matches("[.0]*")) {
+            throw new IllegalArgumentException(
+                    "patch version not allowed, got: kube=" + version.text() + parts.group(3));
+        }
+        return version;
     }
 
     /** Upstream reads lists as CSV, so items may be quoted. */

@@ -32,7 +32,7 @@ class RandomFlagsTest {
                         syntax + " flags",
                         EXAMPLES,
                         List.of("-", " ", "=", ",", "\"", "n", ".0", "9"))
-                .refusedWith(FlagException.class)
+                .refusedWith(FlagException.class, IllegalArgumentException.class)
                 // Each use of a list's flag copies the list, and a command line is short.
                 .allocatingUpToMib(1024)
                 .feedText(
@@ -48,7 +48,8 @@ class RandomFlagsTest {
                             flags.map("map", Map.of(), "");
                             VersionFlags versions = new VersionFlags(flags);
                             flags.parse(List.of(line.split(" ")));
-                            versions.read();
+                            versions.version();
+                            versions.checkGates(Map::of);
                         });
     }
 
@@ -57,6 +58,6 @@ class RandomFlagsTest {
         Flags flags = new Flags(FlagSyntax.PFLAG);
         VersionFlags versions = new VersionFlags(flags);
         flags.set(VersionFlags.EMULATED, "1.35" + ".0".repeat(50_000));
-        assertThat(versions.read().version()).isEqualTo(new EffectiveVersion(35, 34));
+        assertThat(versions.version()).isEqualTo(new EffectiveVersion(35, 34));
     }
 }

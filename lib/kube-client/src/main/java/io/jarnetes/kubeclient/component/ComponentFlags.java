@@ -10,6 +10,8 @@ import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.FlagUsage;
 import io.jarnetes.base.flags.Flags;
 import io.jarnetes.base.flags.IgnoredFlags;
+import io.jarnetes.base.flags.MissingFlags;
+import io.jarnetes.base.flags.SharedFlags;
 import io.jarnetes.base.log.KlogLog;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.tls.ProtocolFlags;
@@ -34,8 +36,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The flags that kube-controller-manager and kube-scheduler have in common: serving, delegated
- * authentication, leader election, logs. Upstream's flags that have no effect here are accepted and
- * ignored.
+ * authentication, leader election, logs. Upstream's other flags are ignored if they only tune, and
+ * refused if they ask for other behaviour.
  */
 public final class ComponentFlags {
 
@@ -72,8 +74,8 @@ public final class ComponentFlags {
     private final DelegationFlags delegation = new DelegationFlags(flags);
     private final VersionFlags versions = new VersionFlags(flags);
     private final ElectionFlags election;
-    private final Flag<String> format =
-            string("logging-format", "text", "Sets the log format: json or text");
+    private final MissingFlags missing = new MissingFlags(flags);
+    private final SharedFlags shared = new SharedFlags(flags, missing);
     private final Flag<Integer> verbosity =
             flags.integer("v", 0, "number for the log level verbosity");
     private final Flag<String> version =
@@ -94,7 +96,7 @@ public final class ComponentFlags {
         group("Serving", List.of(bindAddress, securePort, certificate, key));
         group("Serving", protocol.all());
         group("Serving", delegation.all());
-        group("Logging", List.of(format, verbosity));
+        group("Logging", List.of(shared.format(), verbosity));
         withoutEffect();
     }
 
@@ -103,11 +105,10 @@ public final class ComponentFlags {
     }
 
     private void withoutEffect() {
+        ignored.addAll(shared.ignored());
+        // kubeadm passes the flags for a front proxy. Trusting none only refuses more requests.
         ignore(
                 "requestheader-client-ca-file",
-                "cert-dir",
-                "tls-curve-preferences[]",
-                "tls-sni-cert-key[]",
                 "requestheader-allowed-names[]",
                 "requestheader-extra-headers-prefix[]=x-remote-extra-",
                 "requestheader-group-headers[]=x-remote-group",
@@ -115,20 +116,20 @@ public final class ComponentFlags {
                 "requestheader-username-headers[]=x-remote-user",
                 "kube-api-content-type=application/vnd.kubernetes.protobuf",
                 "http2-max-streams-per-connection=0",
-                "allow-metric-labels[]",
-                "allow-metric-labels-manifest",
-                "disabled-metrics[]",
-                "show-hidden-metrics-for-version",
-                "log-flush-frequency=5s",
-                "log-json-info-buffer-size=0",
-                "log-text-info-buffer-size=0",
-                "vmodule[]",
                 "profiling=true",
                 "disable-http2-serving=false",
-                "permit-address-sharing=false",
-                "permit-port-sharing=false",
-                "log-json-split-stream=false",
-                "log-text-split-stream=false");
+                "permit-address-sharing=false");
+        refuse("cert-dir", "only --tls-cert-file names a certificate");
+        refuse("tls-sni-cert-key[]", "only --tls-cert-file names a certificate");
+        refuse("permit-port-sharing=false", "each program needs a --secure-port of its own");
+        refuse(
+                "unsupported-kube-api-over-localhost=false",
+                "only --kubeconfig and --master name the API server");
+    }
+
+    /** Declares a flag of upstream that accepts only its default; see {@link MissingFlags}. */
+    public void refuse(String setting, String reason) {
+        missing.declare(setting, reason);
     }
 
     /** Accepts and ignores flags of upstream, written as for {@link IgnoredFlags#declare}. */
@@ -197,7 +198,11 @@ public final class ComponentFlags {
         });
         String others =
                 FlagUsage.of(
-                        flags, flag -> !shown.contains(flag) && !ignored.contains(flag.name()));
+                        flags,
+                        flag ->
+                                !shown.contains(flag)
+                                        && !ignored.contains(flag.name())
+                                        && !missing.contains(flag));
         if (!others.isEmpty()) {
             text.append("\nOther flags:\n").append(others);
         }
@@ -218,25 +223,40 @@ public final class ComponentFlags {
         return text.append(line).append('\n').toString();
     }
 
-    /** Opens the log, and warns of the given flags that have no effect. */
+    /** Opens the log. */
     public KlogLog log(Invocation invocation) {
-        boolean json = format.get().equals("json");
-        KlogLog log =
-                new KlogLog(
-                        json ? invocation.out() : invocation.err(),
-                        json,
-                        verbosity.get(),
-                        program + ".java:1");
-        invocation.warn(log, warnings());
-        return log;
+        boolean json = shared.jsonLogs();
+        return new KlogLog(
+                json ? invocation.out() : invocation.err(),
+                json,
+                verbosity.get(),
+                program + ".java:1");
     }
 
-    List<String> warnings() {
+    /**
+     * Checks the flags that have no effect.
+     *
+     * @return warnings about those that only tune
+     * @throws IOException if upstream refuses a value, or it asks for behaviour that we lack
+     */
+    public List<String> check() throws IOException {
+        List<String> errors = new ArrayList<>(missing.errors());
+        errors.addAll(shared.errors());
+        if (!errors.isEmpty()) {
+            throw new IOException(errors.size() == 1 ? errors.getFirst() : errors.toString());
+        }
+        try {
+            return warnings();
+        } catch (IllegalArgumentException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    private List<String> warnings() {
         List<String> plain = new ArrayList<>(ignored);
         plain.removeAll(VERSION_FLAGS);
         List<String> warnings = new ArrayList<>(IgnoredFlags.warnings(flags, plain));
-        VersionFlags.Result given = versions.read();
-        EffectiveVersion effective = given.version();
+        EffectiveVersion effective = versions.version();
         if (effective.isOlder()) {
             warnings.add(
                     IgnoredFlags.warning(VersionFlags.EMULATED, effective.text())
@@ -247,11 +267,7 @@ public final class ComponentFlags {
                     IgnoredFlags.warning(
                             VersionFlags.MIN_COMPATIBILITY, "1." + effective.minCompatibility()));
         }
-        warnings.addAll(given.warnings());
-        // Earlier releases accepted any gates here, so they must still start.
-        for (String error : given.gateErrors()) {
-            warnings.add("upstream would refuse --feature-gates: " + error);
-        }
+        warnings.addAll(versions.checkGates(Map::of));
         return warnings;
     }
 

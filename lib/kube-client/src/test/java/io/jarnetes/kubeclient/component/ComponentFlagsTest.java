@@ -129,7 +129,7 @@ class ComponentFlagsTest {
     }
 
     @Test
-    void ignoredValuesGetAWarningUnlessTheyAreTheDefault() throws FlagException {
+    void ignoredValuesGetAWarningUnlessTheyAreTheDefault() throws Exception {
         assertThat(
                         parse(
                                         "--profiling=false",
@@ -137,18 +137,29 @@ class ComponentFlagsTest {
                                         "--requestheader-group-headers=X-Remote-Group",
                                         "--emulated-version=1.36",
                                         "--feature-gates=WatchList=true")
-                                .warnings())
+                                .check())
                 .isEmpty();
         assertThat(
                         parse(
-                                        "--cert-dir=x",
+                                        "--requestheader-client-ca-file=x",
                                         "--emulated-version=1.35",
-                                        "--feature-gates=WatchList=false,Foo=true")
-                                .warnings())
+                                        "--feature-gates=WatchListClient=false")
+                                .check())
                 .containsExactly(
-                        "--cert-dir=x has no effect in Jarnetes",
+                        "--requestheader-client-ca-file=x has no effect in Jarnetes",
                         "--emulated-version=1.35 has no effect in Jarnetes: only kube-apiserver emulates versions",
-                        "--feature-gates=WatchList=false has no effect in Jarnetes",
-                        "upstream would refuse --feature-gates: unrecognized feature gate: Foo");
+                        "--feature-gates=WatchListClient=false has no effect in Jarnetes");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "feature-gates=Foo=true, unrecognized feature gate: Foo",
+        "feature-gates=GangScheduling=true, --feature-gates=GangScheduling=true is not supported yet",
+        "emulated-version=1.20, emulation version 1.20 is not between",
+        "logging-format=x, format: Invalid value",
+        "cert-dir=x, --cert-dir=x is not supported yet"
+    })
+    void mistakesAndMissingBehaviourAreRefused(String flag, String message) {
+        assertThatThrownBy(() -> parse("--" + flag).check()).hasMessageStartingWith(message);
     }
 }

@@ -13,12 +13,13 @@ import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.FlagUsage;
 import io.jarnetes.base.flags.Flags;
 import io.jarnetes.base.flags.IgnoredFlags;
+import io.jarnetes.base.flags.MissingFlags;
+import io.jarnetes.base.flags.SharedFlags;
 import io.jarnetes.text.flags.FlagException;
 import io.jarnetes.text.flags.FlagSyntax;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -30,10 +31,9 @@ public final class ApiServerFlags {
 
     private final Flags flags = new Flags(FlagSyntax.RELAXED_PFLAG);
 
-    /** Flags of missing features, each with the message for those who set it. */
-    private final Map<Flag<?>, String> absent = new LinkedHashMap<>();
-
-    private final List<String> idle = new ArrayList<>();
+    private final MissingFlags missing = new MissingFlags(flags);
+    private final SharedFlags shared = new SharedFlags(flags, missing);
+    private final List<String> idle = new ArrayList<>(shared.ignored());
 
     private final Flag<String> bindAddress = flags.string("bind-address", "0.0.0.0", "");
     private final Flag<Integer> securePort = flags.integer("secure-port", 6443, "");
@@ -87,7 +87,6 @@ public final class ApiServerFlags {
             flags.bool("runtime-config-emulation-forward-compatible", false, "");
 
     private final Flag<Integer> verbosity = flags.integer("v", 0, "");
-    private final Flag<String> loggingFormat = flags.string("logging-format", "text", "");
     private final Flag<Boolean> help = flags.bool("help", false, "");
     private final Flag<String> version = flags.string("version", "", "");
 
@@ -103,24 +102,26 @@ public final class ApiServerFlags {
 
     private void other(String line) {
         String[] words = line.split(" ", 2);
-        Flag<?> flag = IgnoredFlags.declare(flags, words[0]);
         if (words.length > 1) {
-            absent.put(flag, words[1]);
+            missing.declare(words[0], words[1]);
         } else {
-            idle.add(flag.name());
+            idle.add(IgnoredFlags.declare(flags, words[0]).name());
         }
     }
 
-    /** A sentence for each given flag that does less here than in upstream. */
+    /**
+     * A sentence for each given flag that does less here than in upstream. Call {@link #config}
+     * first.
+     */
     public List<String> warnings() {
-        VersionFlags.Result given = versions.read();
-        List<String> warnings = new ArrayList<>(given.warnings());
-        if (given.version().isOlder()) {
+        EffectiveVersion effective = versions.version();
+        List<String> warnings = new ArrayList<>();
+        if (effective.isOlder()) {
             warnings.add(
                     "--emulated-version=%s changes only the served resources, /version and CEL's libraries; fields, validation, default roles and controllers stay those of %s"
-                            .formatted(given.version().text(), EffectiveVersion.DEFAULT.text()));
+                            .formatted(effective.text(), EffectiveVersion.DEFAULT.text()));
         }
-        warnings.addAll(runtimeConfig().warnings());
+        warnings.addAll(checkGates());
         for (ResourceDefinition each : runtimeConfig().served().all()) {
             if (each.isStored() && !Declarations.of(each).validated()) {
                 warnings.add(
@@ -135,12 +136,13 @@ public final class ApiServerFlags {
         return warnings;
     }
 
+    private List<String> checkGates() {
+        return versions.checkGates(() -> GatedApis.of(runtimeConfig()));
+    }
+
     private RuntimeConfig runtimeConfig() {
         return new RuntimeConfig(
-                runtimeConfig.get(),
-                versions.read().version(),
-                laterVersions.get(),
-                laterIfNamed.get());
+                runtimeConfig.get(), versions.version(), laterVersions.get(), laterIfNamed.get());
     }
 
     /**
@@ -169,7 +171,7 @@ public final class ApiServerFlags {
     }
 
     public boolean jsonLogs() {
-        return loggingFormat.get().equals("json");
+        return shared.jsonLogs();
     }
 
     /** The help text with all flags. */
@@ -181,7 +183,7 @@ public final class ApiServerFlags {
         }
         return FlagUsage.of(
                 flags,
-                flag -> !absent.containsKey(flag),
+                flag -> !missing.contains(flag),
                 flag -> texts.getOrDefault(flag.name(), "Accepted, without effect"));
     }
 
@@ -199,12 +201,10 @@ public final class ApiServerFlags {
      * @throws IllegalArgumentException with all errors, in upstream's words
      */
     public ApiServerConfig config() {
-        List<String> errors = new ArrayList<>();
-        absent.forEach((flag, why) -> {
-            if (AbsentFlags.isAskedFor(flag)) {
-                errors.add("--" + flag.name() + " is not supported yet: " + why);
-            }
-        });
+        RuntimeConfigCheck.check(runtimeConfig());
+        checkGates();
+        List<String> errors = new ArrayList<>(missing.errors());
+        errors.addAll(shared.errors());
         checkRequired(errors);
         if (!errors.isEmpty()) {
             throw new IllegalArgumentException(Aggregate.text(errors));
@@ -281,7 +281,6 @@ public final class ApiServerFlags {
         audit.check(errors);
         tls.check(errors);
         kubelets.check(errors);
-        errors.addAll(versions.read().gateErrors());
         if (maxStreams.get() < 0) {
             errors.add("--http2-max-streams-per-connection can not be negative value");
         }
@@ -298,11 +297,6 @@ public final class ApiServerFlags {
                             + securePort.get()
                             + " must be between 1 and 65535, inclusive. It cannot be turned off"
                             + " with 0");
-        }
-        for (String key : runtimeConfig.get().keySet()) {
-            if (key.indexOf('/') < 0 && !key.equals("v1")) {
-                errors.add("runtime-config invalid key " + key);
-            }
         }
         serviceAccounts.check(errors);
         if (tlsCertFile.get().isEmpty() != tlsKeyFile.get().isEmpty()) {

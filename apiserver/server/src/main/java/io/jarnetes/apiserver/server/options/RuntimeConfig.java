@@ -4,15 +4,10 @@ import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.schema.ResourceTable;
 import io.jarnetes.apiserver.schema.VersionOrder;
 import io.jarnetes.base.compatibility.EffectiveVersion;
-import io.jarnetes.base.flags.IgnoredFlags;
 import io.jarnetes.text.GoStrconv;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * Decides which built-in resources are served.
@@ -29,8 +24,6 @@ public record RuntimeConfig(
         boolean laterIfNamed) {
 
     private static final String ADMISSION = "admissionregistration.k8s.io";
-    private static final Set<String> WIDE_KEYS =
-            Set.of("api/all", "api/ga", "api/beta", "api/alpha", "api/legacy");
 
     public RuntimeConfig {
         settings = Map.copyOf(settings);
@@ -84,7 +77,7 @@ public record RuntimeConfig(
     }
 
     /** The keys that name a resource, in order of precedence. */
-    private static List<String> keys(ResourceDefinition resource) {
+    static List<String> keys(ResourceDefinition resource) {
         String name = resource.group() + "/" + resource.version();
         String own = name + "/" + resource.plural();
         return resource.group().isEmpty() ? List.of(own, name, "v1", "api/v1") : List.of(own, name);
@@ -94,49 +87,16 @@ public record RuntimeConfig(
         return keys.stream().filter(settings::containsKey).findFirst().map(this::isOn);
     }
 
-    private boolean isOn(String key) {
-        return value(key).orElse(false);
-    }
-
-    /** Empty if it isn't a boolean. Upstream refuses that, but our earlier releases started. */
-    private Optional<Boolean> value(String key) {
+    /**
+     * @throws IllegalArgumentException with upstream's text if the value isn't a boolean
+     */
+    boolean isOn(String key) {
         String word = settings.getOrDefault(key, "");
         try {
-            return Optional.of(
-                    word.isEmpty() || GoStrconv.parseBool(word.toLowerCase(Locale.ROOT)));
+            return word.isEmpty() || GoStrconv.parseBool(word);
         } catch (IllegalArgumentException e) {
-            return Optional.empty();
+            throw new IllegalArgumentException(
+                    "invalid value of %s: %s, err: %s".formatted(key, word, e.getMessage()), e);
         }
-    }
-
-    /** Warns of invalid values, and of keys that name an API which isn't there. */
-    List<String> warnings() {
-        List<String> warnings = new ArrayList<>();
-        for (String key : new TreeSet<>(settings.keySet())) {
-            if (value(key).isEmpty()) {
-                warnings.add(
-                        "--runtime-config=%s=%s counts as false: the value must be true or false"
-                                .formatted(key, settings.get(key)));
-            } else if (!WIDE_KEYS.contains(key) && isMissing(key)) {
-                warnings.add(
-                        IgnoredFlags.warning("runtime-config", key + "=" + isOn(key))
-                                + ", which has no such API for "
-                                + version.text());
-            }
-        }
-        return warnings;
-    }
-
-    /** Old scripts switch off removed versions, but an unknown resource is probably a typo. */
-    private boolean isMissing(String key) {
-        if (isOn(key)) {
-            return !has(served(), key);
-        }
-        String parent = key.substring(0, Math.max(0, key.lastIndexOf('/')));
-        return has(ResourceTable.known(), parent) && !has(ResourceTable.known(), key);
-    }
-
-    private static boolean has(ResourceTable table, String key) {
-        return table.all().stream().anyMatch(each -> keys(each).contains(key));
     }
 }

@@ -4,6 +4,7 @@ import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
 import io.jarnetes.base.flags.IgnoredFlags;
+import io.jarnetes.base.flags.MissingFlags;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.log.ZapLog;
 import io.jarnetes.etcd.client.grpc.DialOptions;
@@ -101,18 +102,12 @@ final class GrpcProxyCommand implements ProxyProgram.Command {
     private final Flag<String> leasing =
             flags.string("experimental-leasing-prefix", "", "Not supported yet.");
 
-    private static final List<String> WITHOUT_EFFECT =
-            List.of(
-                    "endpoints-auto-sync-interval",
-                    "enable-pprof",
-                    "experimental-enable-grpc-logging");
+    private final MissingFlags missing = new MissingFlags(flags);
 
     GrpcProxyCommand() {
-        String idle = "Accepted, without effect.";
-        flags.duration("endpoints-auto-sync-interval", Duration.ZERO, idle);
-
+        missing.declare("endpoints-auto-sync-interval=0s", "only the given endpoints are called");
+        missing.declare("experimental-enable-grpc-logging=false", "calls aren't logged");
         flags.bool("enable-pprof", false, "Accepted, without effect: use the JVM's tools.");
-        flags.bool("experimental-enable-grpc-logging", false, idle);
     }
 
     @Override
@@ -121,6 +116,9 @@ final class GrpcProxyCommand implements ProxyProgram.Command {
     }
 
     private void check() {
+        if (!missing.errors().isEmpty()) {
+            throw new BootException(String.join(", ", missing.errors()));
+        }
         if (!prefix.get().isEmpty() && ttl.get() < 1) {
             throw new BootException("invalid resolver-ttl " + ttl.get());
         }
@@ -148,7 +146,7 @@ final class GrpcProxyCommand implements ProxyProgram.Command {
             throw new BootException("etcdclient: no available endpoints");
         }
         tls.warnIfInsecure(log);
-        invocation.warn(log, IgnoredFlags.warnings(flags, WITHOUT_EFFECT));
+        invocation.warn(log, IgnoredFlags.warnings(flags, List.of("enable-pprof")));
         Backend own = Backend.of(listen.get());
         Supplier<SslContext> served = tls.served(own);
         boolean secure = tls.isForMembers() || backends.stream().anyMatch(Backend::secure);

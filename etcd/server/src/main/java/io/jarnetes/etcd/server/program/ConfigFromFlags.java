@@ -166,9 +166,13 @@ final class ConfigFromFlags {
             return refused ? V2Api.REFUSED : V2Api.KEPT;
         }
         if (compatibility() != Compatibility.V3_5) {
-            log.warn(
-                    "--enable-v2 has no effect, because etcd 3.6 has no API v2; start the member"
-                            + " with --cluster-compatibility 3.5 to have it");
+            String cause =
+                    "only etcd 3.5 has API v2; add --cluster-compatibility=3.5, or remove --enable-v2";
+            if (!f.fromFile) {
+                throw new BootException("flag provided but not defined: -enable-v2: " + cause);
+            }
+            // Upstream ignores unknown keys in a file, and its old sample file has this one.
+            log.warn("enable-v2 is ignored: " + cause);
         } else if (refused) {
             throw new BootException(
                     "--enable-v2 and --v2-deprecation=" + stage + " are mutually exclusive");

@@ -57,7 +57,7 @@ class EmulatedUpTest {
                         "--etcd-arg=enable-pprof",
                         "--kube-controller-manager-arg=kube-api-qps=50",
                         "--kube-scheduler-arg=kube-api-qps=50",
-                        "--kube-scheduler-arg=feature-gates=GangScheduling=true"));
+                        "--kube-scheduler-arg=feature-gates=SchedulerAsyncAPICalls=true"));
     }
 
     private Tools ready(Jar jar, int minor) throws IOException {
@@ -66,7 +66,7 @@ class EmulatedUpTest {
                 .containsExactlyInAnyOrder(
                         "Warning: etcd: --enable-pprof=true has no effect in Jarnetes",
                         "Warning: kube-controller-manager: --kube-api-qps=50 has no effect in Jarnetes",
-                        "Warning: kube-scheduler: --feature-gates=GangScheduling=true has no effect in Jarnetes");
+                        "Warning: kube-scheduler: --feature-gates=SchedulerAsyncAPICalls=true has no effect in Jarnetes");
         Tools tools = Tools.ofEnv(Files.readString(dir.resolve("jarnetes-data/jarnetes.env")));
         assertThat(tools.ok("kubectl get --raw /version"))
                 .contains("\"emulationMinor\": \"" + minor);
