@@ -21,7 +21,7 @@ public final class CreatedFiles {
                     "etcd-\\d+|pki|logs|join|webhooks|manifests|static-pods|replaced|restore(\\.lock)?"
                             + "|(console\\.(url|token)|authentication-config\\.yaml"
                             + "|jarnetes\\.(control|earlier|env|faults|heap|holder|lock|properties"
-                            + "|members|repair|restored|status|unready|unstarted))(\\.part)?");
+                            + "|members|repair|restored|status|unready|unstarted|volumes))(\\.part)?");
 
     private final Path dir;
     private final List<Path> found;

@@ -80,6 +80,7 @@ public final class ClusterSetup {
         directory.startsWith(
                 flags, isFromAShell(plan) ? StartFlags.toRepeat(options, flags) : List.of());
         CommandLines lines = place(directory, options, plan);
+        workers.takeVolumes();
         Policy policy = plan.tools().policy();
         Progress shown = policy.explains() ? progress : new QuietStart(dir, progress);
         RunningCluster cluster =

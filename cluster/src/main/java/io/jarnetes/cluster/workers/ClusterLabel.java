@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Marks the containers, the network and the volumes of one cluster in Docker.
+ * Marks the containers and the network, or the volumes, of one cluster in Docker.
  *
  * @param cluster also the network's name, and the beginning of the other names
  */
@@ -17,15 +17,20 @@ public record ClusterLabel(String cluster) {
     /** The label of a container that is a worker, with its node's name. */
     static final String WORKER = "io.jarnetes.worker";
 
-    /** It depends only on the path, so a first start finds what a deleted directory has left. */
+    /**
+     * The label of the containers and the network. It depends only on the path, so a first start
+     * finds those that a deleted directory has left. For volumes, see {@link WorkerVolumes}.
+     */
     public static ClusterLabel of(Path dataDir) {
-        Path path;
+        return new ClusterLabel("jarnetes-" + shortHash(real(dataDir).toString()));
+    }
+
+    static Path real(Path dataDir) {
         try {
-            path = dataDir.toRealPath();
+            return dataDir.toRealPath();
         } catch (IOException missing) {
-            path = dataDir.toAbsolutePath().normalize();
+            return dataDir.toAbsolutePath().normalize();
         }
-        return new ClusterLabel("jarnetes-" + shortHash(path.toString()));
     }
 
     static String shortHash(String text) {
@@ -42,7 +47,7 @@ public record ClusterLabel(String cluster) {
         return "--filter=label=" + text();
     }
 
-    /** The name of a worker's container, and of its volume. */
+    /** The name of a worker's container, or of its volume. */
     String nameOf(Worker worker) {
         return cluster + "-" + worker.name();
     }

@@ -29,9 +29,13 @@ public final class DockerWorkers {
     private WorkerOptions options = WorkerOptions.NONE;
     private String image = "";
     private boolean fresh;
+    private boolean temporary;
 
     /** Null until something may have been created. */
     private @Nullable ClusterLabel label;
+
+    /** Null until {@link #takeVolumes}. */
+    private @Nullable WorkerVolumes volumes;
 
     public DockerWorkers(Path dataDir) {
         this(Docker.USUAL, dataDir);
@@ -61,10 +65,6 @@ public final class DockerWorkers {
         if (!BindAddress.of(options.address()).isUsable()) {
             throw unsuitable("this engine's networks are on another machine");
         }
-        List<String> wanted = options.inContainers().stream().map(own::nameOf).toList();
-        own.containers(docker).stream()
-                .filter(name -> !wanted.contains(name))
-                .forEach(name -> docker.run("rm", "--force", name));
         image =
                 asked.image().isEmpty()
                         ? WorkerImage.provide(
@@ -82,12 +82,40 @@ public final class DockerWorkers {
         return options;
     }
 
+    /**
+     * Chooses the workers' volumes, and removes the containers that this start can't take over.
+     * Call it once the data directory holds a cluster.
+     */
+    public void takeVolumes() {
+        if (label == null) {
+            return;
+        }
+        volumes =
+                (fresh ? WorkerVolumes.create(dataDir) : WorkerVolumes.of(dataDir))
+                        .takeFor(dataDir, docker, image);
+        temporary = fresh && Remembered.read(dataDir).lastStart().temporary();
+        List<String> usable = new ArrayList<>();
+        for (Worker worker : options.inContainers()) {
+            for (String user : volumes.users(docker, worker)) {
+                if (!user.equals(label.nameOf(worker))) {
+                    throw new UserException(
+                            "the volume of %s is in use by the container %s, perhaps from before this cluster was moved; stop that with `docker stop %s`"
+                                    .formatted(worker.name(), user, user));
+                }
+                usable.add(user);
+            }
+        }
+        label.containers(docker).stream()
+                .filter(name -> !usable.contains(name))
+                .forEach(name -> docker.run("rm", "--force", name));
+    }
+
     private String provideNetwork(ClusterLabel own, String formerGateway, boolean isolated) {
         WorkerNetwork network = new WorkerNetwork(docker, own, isolated);
         if (!fresh && network.exists(formerGateway)) {
             return formerGateway;
         }
-        remove(own, fresh);
+        remove(own);
         return network.create(formerGateway);
     }
 
@@ -124,11 +152,12 @@ public final class DockerWorkers {
     /** The program of a component, if that is a container. */
     public Optional<Program> program(String component) {
         for (Worker worker : options.inContainers()) {
-            if (label != null && worker.name().equals(component)) {
+            if (label != null && volumes != null && worker.name().equals(component)) {
                 return Optional.of(
                         new WorkerContainer(
                                 docker,
                                 label,
+                                volumes,
                                 worker,
                                 image,
                                 new WorkerFiles(dataDir).join(),
@@ -138,9 +167,12 @@ public final class DockerWorkers {
         return Optional.empty();
     }
 
-    /** Removes the containers and the network. The volumes stay, with the Pods' data and images. */
+    /**
+     * Removes the containers and the network. The volumes stay, with the Pods' data and images,
+     * unless the cluster is a temporary one.
+     */
     public void close(Progress progress) {
-        release(false, progress);
+        release(temporary, progress);
     }
 
     /** Cleans up after a start that has failed; a first one leaves no volumes either. */
@@ -148,10 +180,13 @@ public final class DockerWorkers {
         release(fresh, progress);
     }
 
-    private void release(boolean volumes, Progress progress) {
+    private void release(boolean withVolumes, Progress progress) {
         try {
             if (label != null) {
-                remove(label, volumes);
+                remove(label);
+            }
+            if (withVolumes && volumes != null) {
+                volumes.delete(docker);
             }
             label = null;
         } catch (UserException e) {
@@ -169,20 +204,13 @@ public final class DockerWorkers {
             return false;
         }
         docker.requireEngine();
-        return remove(ClusterLabel.of(dataDir), false);
+        return remove(ClusterLabel.of(dataDir));
     }
 
-    private boolean remove(ClusterLabel own, boolean volumes) {
+    private boolean remove(ClusterLabel own) {
         own.containers(docker).forEach(name -> docker.run("rm", "--force", name));
-        if (volumes) {
-            removeAll("volume", own);
-        }
-        return removeAll("network", own);
-    }
-
-    private boolean removeAll(String kind, ClusterLabel own) {
-        String found = docker.run(kind, "ls", "--quiet", own.filter());
-        found.lines().forEach(name -> docker.run(kind, "rm", name));
+        String found = docker.run("network", "ls", "--quiet", own.filter());
+        found.lines().forEach(name -> docker.run("network", "rm", name));
         return !found.isEmpty();
     }
 
@@ -192,6 +220,6 @@ public final class DockerWorkers {
             return "";
         }
         return "Then also:   docker volume rm $(docker volume ls -q %s)\n"
-                .formatted(ClusterLabel.of(options.dataDir()).filter());
+                .formatted(WorkerVolumes.of(options.dataDir()).label().filter());
     }
 }

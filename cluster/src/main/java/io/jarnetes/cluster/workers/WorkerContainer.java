@@ -17,7 +17,13 @@ import java.util.concurrent.locks.LockSupport;
  * So a worker is restarted, stopped and shown like any other component.
  */
 record WorkerContainer(
-        Docker docker, ClusterLabel label, Worker worker, String image, Path join, boolean isolated)
+        Docker docker,
+        ClusterLabel label,
+        WorkerVolumes volumes,
+        Worker worker,
+        String image,
+        Path join,
+        boolean isolated)
         implements Program {
 
     /** As in compose/09-workers. {@code --privileged} fails where the engine lacks a capability. */
@@ -48,7 +54,7 @@ record WorkerContainer(
         boolean adopted = runs();
         if (!adopted) {
             docker.attempt(List.of("rm", "--force", container()));
-            docker.run("volume", "create", "--label=" + label.text(), container());
+            volumes.provide(docker, volumes.nameOf(worker));
             docker.run(arguments());
         }
         follow(adopted ? "0" : "all", invocation);
@@ -96,7 +102,7 @@ record WorkerContainer(
         args.add("--no-healthcheck");
         args.add("--log-driver=local");
         args.add("--tmpfs=/run:exec,mode=755");
-        args.add("--volume=" + container() + ":/var");
+        args.add("--volume=" + volumes.nameOf(worker) + ":/var");
         // The value is a line of CSV, and a path may have commas and quotes.
         args.add(
                 "--mount=type=bind,readonly,target=/join,\"source=%s\""

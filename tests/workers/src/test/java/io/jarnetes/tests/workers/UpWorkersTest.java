@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.Program;
 import io.jarnetes.cluster.directory.Remembered;
+import io.jarnetes.cluster.workers.ClusterLabel;
 import io.jarnetes.cluster.workers.DockerWorkers;
 import io.jarnetes.launcher.Commands;
 import io.jarnetes.launcher.cli.LoadCommand;
@@ -73,7 +74,7 @@ class UpWorkersTest {
     @Test
     void podsRunAndOutliveTheControlPlane() throws Exception {
         Jar first = up("--workers=2", "--members=1", "--isolate-workers", "--addons=load-balancer");
-        cluster = first.output().replaceFirst("(?s).*io.jarnetes.cluster=([-\\w]+).*", "$1");
+        cluster = ClusterLabel.of(data).cluster();
         tools.ok("kubectl apply --validate=false -f src/test/testdata/up-workers.yaml");
         statusAndLogsShowTheWorkers();
         anonymousClientsReadOnlyClusterInfo();
@@ -147,7 +148,9 @@ class UpWorkersTest {
         run(new StopCommand());
         assertThat(jar.await(60)).isZero();
         assertThat(list("ps --all") + list("network ls")).isEmpty();
-        assertThat(list("volume ls")).hasLineCount(2);
+        String hint = DockerWorkers.readyText(Remembered.read(data).lastStart());
+        assertThat(tools.ok("echo " + hint.substring(hint.indexOf('$'))).strip().split(" "))
+                .hasSize(2);
     }
 
     private void theFolderGoesWithItsClaim() {
