@@ -17,7 +17,8 @@ services:
   tools:
     extends: {file: compose/06-all-in-one/compose.yaml, service: tools}
 
-  # `docker compose run --rm start-over` stops all labs, and deletes their data and certificates.
+  # `docker compose run --rm start-over` stops this clone's labs, and deletes their clusters and
+  # certificates. With --all, it also deletes their snapshots and challenges.
   start-over:
     image: ${JARNETES_IMAGE:-jarnetes}
     pull_policy: never

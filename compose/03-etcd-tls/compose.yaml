@@ -167,7 +167,7 @@ services:
       - ${CERTS:-./certs}:/certs:ro
       - ${DOCKER_SOCKET:-/var/run/docker.sock}:/run/docker.sock
 
-# When one of these is removed, its member empties its folder at the next start.
+# When one of these is removed, the next start moves its member's data into the folder snapshots.
 volumes:
   etcd1:
   etcd2:

@@ -27,7 +27,7 @@ services:
       ${UP_FLAGS:-}
     environment:
       JARNETES_LAB: "true"
-      # A folder that you have named yourself is never emptied.
+      # A folder that you have named yourself never starts over.
       KEEP_DATA: ${DATA:-}
     volumes:
       - ${DATA:-./jarnetes-data}:/data/jarnetes-data
@@ -96,6 +96,6 @@ services:
       - ${DATA:-./jarnetes-data}:/data/jarnetes-data
       - ${DOCKER_SOCKET:-/var/run/docker.sock}:/run/docker.sock
 
-# When this is removed, the next start empties the folder jarnetes-data.
+# When this is removed, the next start moves the cluster into jarnetes-data/snapshots.
 volumes:
   data:

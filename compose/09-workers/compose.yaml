@@ -165,7 +165,7 @@ services:
       - ${DOCKER_SOCKET:-/var/run/docker.sock}:/run/docker.sock
 
 volumes:
-  # When this is removed, the next start empties the folder jarnetes-data.
+  # When this is removed, the next start moves the cluster into jarnetes-data/snapshots.
   data:
   worker-1:
   worker-2:

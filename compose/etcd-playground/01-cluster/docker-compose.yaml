@@ -122,7 +122,7 @@ services:
       - .:/lab
       - ${DOCKER_SOCKET:-/var/run/docker.sock}:/run/docker.sock
 
-# When one of these is removed, its member empties its folder at the next start.
+# When one of these is removed, the next start moves its member's data into the folder snapshots.
 volumes:
   etcd1:
     name: etcd1

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -102,6 +103,17 @@ public final class SnapshotCommand extends OwnCommand {
         return DataDirectory.snapshots(dir).resolve(name + SUFFIX);
     }
 
+    /** The named file, or else the data directory that a lab has kept when it started over. */
+    private static Optional<Path> find(Path dir, String name) {
+        return !name.matches(NAME)
+                ? Optional.empty()
+                : Optional.of(named(dir, name))
+                        .filter(Files::exists)
+                        .or(() ->
+                                Optional.of(DataDirectory.snapshots(dir).resolve(name))
+                                        .filter(Files::isDirectory));
+    }
+
     private static void share(Path dir, String word, Invocation invocation) throws IOException {
         if (word.isEmpty()) {
             throw new UserException("name a file, as in `jarnetes snapshot share class.zip`");
@@ -153,8 +165,8 @@ public final class SnapshotCommand extends OwnCommand {
             throw new UserException(
                     "name a snapshot; `jarnetes snapshot list` shows those that have a name");
         }
-        boolean isName = word.matches(NAME) && Files.exists(named(dir, word));
-        if (!isName
+        Optional<Path> found = find(dir, word);
+        if (found.isEmpty()
                 && word.matches(NAME)
                 && !word.equals(Backup.STANDARD_INPUT)
                 && !Files.exists(Path.of(word))) {
@@ -164,15 +176,19 @@ public final class SnapshotCommand extends OwnCommand {
         }
         cluster(dir, invocation)
                 .restore(
-                        isName ? named(dir, word) : Path.of(word),
+                        found.orElseGet(() -> Path.of(word)),
                         encryption.changed() ? Path.of(encryption.get()) : null);
     }
 
     private static void list(Path dir, Invocation invocation) throws IOException {
         List<List<String>> rows = new ArrayList<>();
         for (String name : Disk.real().list(DataDirectory.snapshots(dir))) {
-            if (name.endsWith(SUFFIX)) {
-                Path file = DataDirectory.snapshots(dir).resolve(name);
+            Path file = DataDirectory.snapshots(dir).resolve(name);
+            if (name.matches(NAME) && Files.isDirectory(file)) {
+                Instant kept = Files.getLastModifiedTime(file).toInstant();
+                String saved = kept.truncatedTo(ChronoUnit.SECONDS).toString();
+                rows.add(List.of(name, saved, "-", "-", file.toString()));
+            } else if (name.endsWith(SUFFIX)) {
                 Optional<Settings> settings = SnapshotFile.settings(file);
                 rows.add(
                         List.of(

@@ -115,6 +115,17 @@ class SnapshotCommandTest {
     }
 
     @Test
+    void aDataDirectoryThatALabHasKeptIsASnapshot() throws Exception {
+        Path snapshots = Files.createDirectories(ours.resolve("snapshots"));
+        Files.move(theirs, snapshots.resolve("before-start-over-1"));
+
+        assertThat(snapshot(ours, "list")).contains("\nbefore-start-over-1 ");
+        snapshot(ours, "restore", "before-start-over-1");
+
+        assertThat(state()).isEqualTo("theirs");
+    }
+
+    @Test
     void keysComeWithTheFileAndNothingIsLost() throws Exception {
         Path file = top.resolve("class.zip");
         snapshot(theirs, "save", file);

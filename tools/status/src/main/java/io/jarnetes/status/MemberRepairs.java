@@ -228,7 +228,7 @@ record MemberRepairs(Evidence seen) {
      */
     private String startOver(List<DataSource> sources) {
         if (seen.cluster().setup().inLab()) {
-            return "to give up all objects and snapshots for good, run `docker compose down --volumes` on the host";
+            return "to begin with an empty cluster, run `docker compose down --volumes` on the host, and start the lab again";
         }
         List<Command> commands = new ArrayList<>(List.of(Command.jarnetes("stop")));
         seen.members().stream()

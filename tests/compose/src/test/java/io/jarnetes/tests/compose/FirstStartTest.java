@@ -45,8 +45,7 @@ class FirstStartTest {
             "pki=/etc/kubernetes/pki/etcd; ETCDCTL_API=3 etcdctl --endpoints=${ETCDCTL_ENDPOINTS%%,*}"
                     + " --cacert=$pki/ca.crt --cert=$pki/server.crt --key=$pki/server.key snapshot save /tmp/f";
 
-    private static final String LAST_LINE =
-            "To delete its data and start over: docker compose down --volumes";
+    private static final String LAST_LINE = "To start over: docker compose down --volumes";
     private static final Pattern NEXT = Pattern.compile("Then type:\n\n((?:  .*\n)+)");
 
     /** Prints the screen when it shows a line, or when Compose has ended. */
@@ -168,10 +167,6 @@ class FirstStartTest {
                 .doesNotContain("kept");
         student.ok("grep -q /api/v1/nodes compose/06-all-in-one/jarnetes-data/audit.log");
         student.ok("test -f compose/06-all-in-one/jarnetes-data/snapshots/first.zip");
-
-        String other = student.ok("docker create --network=none jarnetes").strip();
-        student.startOver();
-        assertThat(student.ok("docker rm " + other)).as("not a lab's").contains(other);
     }
 
     /** etcd's authentication locks the API server out. */
@@ -206,12 +201,35 @@ class FirstStartTest {
         String get = "docker compose up -d --wait && " + TOOLS + "etcdctl get foo";
         assertThat(in(lab, "docker compose down && " + get)).contains("Hello World");
         assertThat(in(lab, "docker compose down --volumes && " + get)).doesNotContain("Hello");
+        assertThat(student.ok("docker logs etcd-0")).contains("snapshots/before-start-over-1");
+        in(lab, "member stop 0 && member rm 0 && mv etcd0/snapshots/*-1/member etcd0/");
+        assertThat(in(lab, get)).contains("Hello World");
 
         // Data that the user has put there stays, like that of a version without this rule.
         in(lab, "docker compose down --volumes && member rm 0");
         in(lab, "member restore etcd0/snapshot.db 0");
         assertThat(in(lab, get)).contains("Hello World");
         in(lab, "git checkout etcd0");
+    }
+
+    @Test
+    void aClusterThatHasLostItsVolumeCanBeRestored() {
+        String up = "UP_FLAGS=--members=1 docker compose up -d --wait && ";
+        student.ok(up + TOOLS + "kubectl create secret generic homework --from-literal=a=b");
+        student.ok("docker compose kill && docker compose down --volumes");
+        student.ok(up + "! " + TOOLS + "kubectl get secret homework");
+
+        Matcher advice =
+                Pattern.compile("tools' shell: (jarnetes .*)")
+                        .matcher(student.ok("docker logs jarnetes"));
+        assertThat(advice.find()).isTrue();
+        student.ok(TOOLS + advice.group(1));
+        student.ok(TOOLS + "kubectl get secret homework");
+    }
+
+    @Test
+    void startOverDeletesOnlyTheClustersOfThisClone() {
+        student.ok("bash tests/compose/src/test/testdata/start-over.sh");
     }
 
     @Test

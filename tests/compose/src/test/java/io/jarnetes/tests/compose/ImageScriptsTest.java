@@ -92,6 +92,59 @@ class ImageScriptsTest {
                 .containsAnyOf("Client Version: v1.36.", "it has Debian's older kubectl");
     }
 
+    /** Runs the function that a start of {@code up} calls, and then a script. */
+    private static String withAStart(String script) {
+        return inTheImage(
+                """
+                set -e; mkdir /volume; cd /data
+                start() { bash -euo pipefail -c 'name=jarnetes as=(); . /opt/lab/volume; follow_volume up --data-dir=/data'; }
+                cluster() { # NAME: one whose volume is gone
+                  mkdir -p logs join pki etcd-1
+                  echo $1 | tee logs/.volume join/token pki/key etcd-1/data .hidden > jarnetes.properties
+                }
+                """
+                        + script);
+    }
+
+    @Test
+    void aStartKeepsFiveOldClustersAndAllOfTheUsersSnapshots() {
+        String output =
+                withAStart(
+                        """
+                        mkdir -p snapshots/mine; touch snapshots/before-start-over-1.zip night.db
+                        for n in {1..11}; do cluster $n; start &> /tmp/log; done
+                        mkdir logs; echo failed > logs/.volume; start
+                        grep -o 'jarnetes snapshot restore.*' /tmp/log
+                        echo $(cat snapshots/*-12/{.hidden,*/[a-z]*}) $(ls -A . join) $(ls -v snapshots)
+                        """);
+        assertThat(output.lines())
+                .containsExactly(
+                        "jarnetes snapshot restore before-start-over-12",
+                        "11 11 11 11 .: join logs snapshots join: before-start-over-1.zip"
+                                + " before-start-over-8 before-start-over-9 before-start-over-10"
+                                + " before-start-over-11 before-start-over-12 mine night.db");
+    }
+
+    /** Each start is killed after it has moved one more file. */
+    @Test
+    void killedStartsLeaveOneWholeSnapshot() {
+        String output =
+                withAStart(
+                        """
+                        cluster old
+                        cat > /usr/local/bin/mv <<'EOF'
+                        #!/bin/bash
+                        if [ "$2" = --target-directory ]; then /bin/mv "${@:1:4}"; else /bin/mv "$@"; fi
+                        kill -KILL 0
+                        EOF
+                        chmod +x /usr/local/bin/mv; export -f start
+                        until setsid --wait --fork bash -c start; do ((++kills < 20)); done &> /dev/null
+                        echo $((kills > 5)) $(find . -type f | sort)
+                        """);
+        assertThat(output.replace("./snapshots/before-start-over-1/", "+"))
+                .isEqualTo("1 +.hidden +etcd-1/data +jarnetes.properties +join/token +pki/key\n");
+    }
+
     /** Podman mounts a file of root into every container. */
     @Test
     void theEnginesOwnMountsHaveNoOwner() {

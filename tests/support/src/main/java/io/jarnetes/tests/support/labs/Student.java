@@ -153,9 +153,9 @@ public final class Student implements AutoCloseable {
         return ok("find . ! -user " + uid);
     }
 
-    /** Stops all labs and deletes their data, as the lessons say. */
+    /** Stops all labs and deletes all that they have written. */
     public void startOver() {
-        ok("docker compose run --rm -T start-over");
+        ok("docker compose run --rm -T start-over --all");
     }
 
     @Override
