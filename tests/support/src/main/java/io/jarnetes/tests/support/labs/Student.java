@@ -155,7 +155,14 @@ public final class Student implements AutoCloseable {
 
     /** Stops all labs and deletes all that they have written. */
     public void startOver() {
-        ok("docker compose run --rm -T start-over --all");
+        // It leaves volumes that no container has used, which the next test would find.
+        ok(
+                """
+                docker compose run --rm -T start-over --all || exit
+                for lab in compose/[01]* compose/etcd-playground/0*; do
+                  docker volume ls -q -f dangling=true -f label=com.docker.compose.project=${lab##*/}
+                done | xargs -r docker volume rm
+                """);
     }
 
     @Override
