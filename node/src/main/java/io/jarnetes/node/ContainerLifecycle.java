@@ -4,6 +4,7 @@ import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.simulated.PodContainer;
 import io.jarnetes.kubemodel.simulated.PodContainer.Role;
+import io.jarnetes.kubemodel.simulated.Probe;
 import io.jarnetes.kubemodel.simulated.RunTime;
 import io.jarnetes.kubemodel.simulated.Script;
 import io.jarnetes.text.GoDuration;
@@ -93,31 +94,59 @@ final class ContainerLifecycle {
         }
         boolean replaced = report.running() && stopsForChange(resizes);
         if (report.running()) {
-            runOn();
+            replaced = runOn();
         } else if (resizes && report.hasRun() && !done()) {
             report.resources();
         }
         // Only a back-off or a run that takes time ends this loop.
         while ((replaced || !report.running() && !done() && !restartsAll()) && start()) {
-            replaced = false;
-            runOn();
+            replaced = runOn();
         }
     }
 
-    private void runOn() {
+    /** Returns whether the container was killed to start again, whatever its exit code. */
+    private boolean runOn() {
         JsonNode startedAt = Trees.at(report.tree(), "state", "running", "startedAt");
         Duration elapsed = memory.since("start " + report.id(), ago(startedAt));
         if (runTime.hookFails("postStart")) {
             events.warning(container, "FailedPostStartHook", "PostStartHook failed");
             stop("FailedPostStartHook", runTime.stoppedCode());
-        } else if (memory.waits(elapsed, runTime.life())) {
-            boolean started =
-                    report.started() || !memory.waits(elapsed, runTime.delayOf("startupProbe"));
-            boolean ready =
-                    report.ready() || !memory.waits(elapsed, runTime.delayOf("readinessProbe"));
-            report.probed(started, started && ready);
-        } else {
-            exit(runTime.exitCode());
+            return false;
+        }
+        Probes probes = new Probes(container, report, context);
+        Duration life = runTime.life();
+        Probe fatal = probes.fatal(life).orElse(null);
+        if (fatal != null || memory.waits(elapsed, life)) {
+            probes.run(elapsed);
+            return fatal != null && !memory.waits(elapsed, probes.decided(fatal)) && kill(fatal);
+        }
+        exit(runTime.exitCode());
+        if (runTime.failsAsNotRun()) {
+            String message = NotRun.failure(runTime, context.simulation());
+            report.explainEnd(NotRun.REASON, message);
+            events.warning(container, NotRun.REASON, message);
+        }
+        return false;
+    }
+
+    /** Returns whether the container has ended, and is to start again. */
+    private boolean kill(Probe failed) {
+        boolean restarts = container.restartsAfter(RunTime.KILLED);
+        String why =
+                container.role() == Role.SIDECAR
+                        ? "Init container %s failed %s probe"
+                        : "Container %s failed %s probe" + (restarts ? ", will be restarted" : "");
+        stopAfterHook(why.formatted(container.name(), failed.kind().word()), failed.grace());
+        return restarts && !report.running() && !restartsAll();
+    }
+
+    /** Ends the run once its preStop hook or the grace period is over. */
+    private void stopAfterHook(String message, Duration grace) {
+        announceStop(message);
+        Duration elapsed = memory.since("preStop " + report.id(), Duration.ZERO);
+        Duration hook = runTime.timeOfHook("preStop");
+        if (!memory.waits(elapsed, hook.compareTo(grace) < 0 ? hook : grace)) {
+            exit(runTime.stoppedCode());
         }
     }
 
@@ -148,15 +177,10 @@ final class ContainerLifecycle {
                                 ? "Init container %s definition changed"
                                 : "Container %s definition changed, will be restarted";
         if (newImage || resizes && PodResize.needsRestart(container)) {
-            announceStop(why.formatted(container.name()));
-            long grace = container.pod().number(30, "spec", "terminationGracePeriodSeconds");
-            Duration elapsed = memory.since("change " + report.id(), Duration.ZERO);
-            if (elapsed.toSeconds() < grace
-                    && memory.waits(elapsed, runTime.timeOfHook("preStop"))) {
-                memory.waits(elapsed, Duration.ofSeconds(grace));
+            stopAfterHook(why.formatted(container.name()), container.gracePeriod());
+            if (report.running()) {
                 return false;
             }
-            exit(runTime.stoppedCode());
         }
         if (resizes) {
             report.resources();

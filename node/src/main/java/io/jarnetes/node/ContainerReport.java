@@ -119,6 +119,11 @@ final class ContainerReport {
         tree.put("ready", container.role() == Role.INIT && code == 0);
     }
 
+    /** Says why the run that has just ended did so. */
+    void explainEnd(String reason, String message) {
+        ((ObjectNode) end()).put("reason", reason).put("message", message);
+    }
+
     /** Ends a container that waits, because its pod ends. */
     void abandon() {
         state(

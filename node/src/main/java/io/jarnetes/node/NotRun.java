@@ -3,6 +3,7 @@ package io.jarnetes.node;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.parts.PodVolume;
 import io.jarnetes.kubemodel.simulated.PodContainer;
+import io.jarnetes.kubemodel.simulated.Probe;
 import io.jarnetes.kubemodel.simulated.RunTime;
 import io.jarnetes.kubemodel.simulated.Script;
 import io.jarnetes.text.GoQuote;
@@ -26,7 +27,16 @@ final class NotRun {
                     "persistentVolumeClaim",
                     "ephemeral");
 
+    /** The reason of the state and the event of a container that {@link RunTime#failsAsNotRun}. */
+    static final String REASON = "NotRun";
+
     private NotRun() {}
+
+    /** The message for {@link #REASON}. */
+    static String failure(RunTime runTime, Simulation simulation) {
+        return "The container failed because %s was not run: the node is simulated. To assume success, set %s. %s"
+                .formatted(runTime.whyNotRun(), RunTime.howToAssume(), simulation.workers().text());
+    }
 
     /** Whole sentences. */
     static String of(PodContainer container, RunTime runTime, Simulation simulation) {
@@ -39,7 +49,9 @@ final class NotRun {
         } else {
             text.append("Not run: ").append(String.join(", ", skipped)).append('.');
         }
-        if (!checks || !script.understood() || runTime.isAnnotated()) {
+        if (runTime.failsAsNotRun()) {
+            text.append(" So it fails.");
+        } else if (!checks || !script.understood() || runTime.isAnnotated()) {
             text.append(
                     runTime.life().equals(Script.FOREVER)
                             ? " It is assumed to keep running."
@@ -61,9 +73,10 @@ final class NotRun {
         if (parts.isEmpty() && !checks) {
             parts.add("its command");
         }
-        for (String probe : List.of("startup", "liveness", "readiness")) {
-            if (container.spec().tree().has(probe + "Probe")) {
-                parts.add("the " + probe + " probe");
+        for (Probe.Kind kind : Probe.Kind.values()) {
+            Probe probe = Probe.of(container, kind);
+            if (probe != null && !(checks && probe.understood())) {
+                parts.add("the " + kind.word() + " probe");
             }
         }
         for (String name : List.of("postStart", "preStop")) {
@@ -104,10 +117,11 @@ final class NotRun {
         if (Trees.present(spec, "resources", "limits", "memory")) {
             parts.add("the memory limit");
         }
-        for (String field : List.of("runtimeClassName", "resourceClaims")) {
-            if (container.pod().present("spec", field)) {
-                parts.add("the pod's " + field);
-            }
+        if (container.pod().present("spec", "runtimeClassName")) {
+            parts.add("the pod's runtimeClassName");
+        }
+        if (container.pod().present("spec", "resourceClaims")) {
+            parts.add("the drivers of the pod's devices");
         }
         return parts;
     }

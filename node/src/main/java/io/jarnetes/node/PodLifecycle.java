@@ -209,7 +209,7 @@ final class PodLifecycle {
             fail("FailedMount", failure);
             memory.retry(failure);
         }
-        if (!failures.isEmpty() || hasTooLongHostName()) {
+        if (!failures.isEmpty() || lacksDevices() || hasTooLongHostName()) {
             return false;
         }
         List<String> secrets = references.missingPullSecrets();
@@ -221,6 +221,17 @@ final class PodLifecycle {
                             .formatted(String.join(", ", secrets)));
         }
         return true;
+    }
+
+    private boolean lacksDevices() {
+        String why = references.deviceFailure().orElse(null);
+        if (why != null) {
+            fail(
+                    "FailedPrepareDynamicResources",
+                    "Failed to prepare dynamic resources: prepare dynamic resources: " + why);
+            memory.retry(why);
+        }
+        return why != null;
     }
 
     private boolean hasTooLongHostName() {

@@ -3,9 +3,13 @@ package io.jarnetes.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.jarnetes.kubeclient.Resource;
+import io.jarnetes.kubeclient.VolumeRules;
 import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.NodeSelector;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
+import io.jarnetes.kubemodel.objects.storage.PersistentVolumeClaim;
+import io.jarnetes.kubemodel.parts.PodResourceClaim;
 import io.jarnetes.kubemodel.parts.PodVolume;
 import io.jarnetes.kubemodel.simulated.PodContainer;
 import io.jarnetes.text.GoQuote;
@@ -21,6 +25,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -29,7 +34,7 @@ import tools.jackson.databind.JsonNode;
  */
 final class References {
 
-    /** Reads an object of the pod's namespace from the API server. */
+    /** Reads an object of the pod's namespace, or of none, from the API server. */
     @FunctionalInterface
     interface Lookup {
         Optional<KubeObject> find(Resource resource, String name);
@@ -96,32 +101,96 @@ final class References {
     /** One message for each volume that can't be mounted. */
     List<String> mountFailures(List<PodContainer> containers) {
         return containers.stream()
-                .flatMap(container -> volumesOf(container).stream())
-                .filter(volume -> !volume.name().startsWith(TOKEN_VOLUME))
-                .flatMap(volume -> claim(volume).or(() -> files(volume)).stream())
+                .flatMap(container ->
+                        volumesOf(container).stream()
+                                .filter(volume -> !volume.name().startsWith(TOKEN_VOLUME))
+                                .flatMap(volume ->
+                                        claim(container, volume).or(() -> files(volume)).stream()))
                 .distinct()
                 .toList();
     }
 
-    private Optional<String> claim(PodVolume volume) {
+    private Optional<String> claim(PodContainer container, PodVolume volume) {
         String name = volume.claimName(pod);
         if (name.isEmpty()) {
             return Optional.empty();
         }
-        KubeObject claim = find(Resource.PERSISTENT_VOLUME_CLAIMS, name).orElse(null);
-        if (claim != null && !claim.text("spec", "volumeName").isEmpty()) {
-            return Optional.empty();
+        PersistentVolumeClaim claim =
+                find(Resource.PERSISTENT_VOLUME_CLAIMS, name)
+                        .map(PersistentVolumeClaim::new)
+                        .orElse(null);
+        String about = "error processing PVC " + pod.namespace() + "/" + name + ": ";
+        if (claim == null) {
+            String why = "failed to fetch PVC from API server: persistentvolumeclaims %s not found";
+            return unprocessed(volume, about + why.formatted(GoQuote.of(name)));
         }
-        String why =
-                claim != null
-                        ? "PVC is not bound"
-                        : "failed to fetch PVC from API server: persistentvolumeclaims %s not found"
-                                .formatted(GoQuote.of(name));
+        // A scheduler goes by the annotation, which is written a moment before the phase.
+        if (claim.phase().equals("Lost") || !claim.bound() && !VolumeRules.completed(claim)) {
+            return unprocessed(volume, about + "PVC is not bound");
+        }
+        String wrongUse = claim.volumeMode().equals("Block") ? "volumeMounts" : "volumeDevices";
+        if (Trees.items(container.spec().tree(), wrongUse).stream()
+                .anyMatch(use -> Trees.text(use, "name").equals(volume.name()))) {
+            return unprocessed(
+                    volume,
+                    "volume %s has volumeMode %s, but is specified in %s"
+                            .formatted(volume.name(), claim.volumeMode(), wrongUse));
+        }
+        return find(Resource.PERSISTENT_VOLUMES, claim.volumeName())
+                .filter(found -> !selectsNode(found.at("spec", "nodeAffinity", "required")))
+                .map(found ->
+                        "MountVolume.NodeAffinity check failed for volume %s : no matching NodeSelectorTerms"
+                                .formatted(GoQuote.of(found.name())));
+    }
+
+    private static Optional<String> unprocessed(PodVolume volume, String why) {
         return Optional.of(
                 ("Unable to attach or mount volumes: unmounted volumes=[%1$s], unattached"
-                                + " volumes=[], failed to process volumes=[%1$s]: error processing"
-                                + " PVC %2$s/%3$s: %4$s")
-                        .formatted(volume.name(), pod.namespace(), name, why));
+                                + " volumes=[], failed to process volumes=[%1$s]: %2$s")
+                        .formatted(volume.name(), why));
+    }
+
+    /** A missing selector selects all nodes. */
+    private boolean selectsNode(JsonNode selector) {
+        return !selector.isObject()
+                || NodeSelector.of(selector)
+                        .matches(
+                                pod.nodeName(),
+                                find(Resource.NODES, pod.nodeName())
+                                        .map(KubeObject::labels)
+                                        .orElse(Map.of()));
+    }
+
+    /** Why the devices of the pod's ResourceClaims can't be prepared. */
+    Optional<String> deviceFailure() {
+        return pod.resourceClaims().stream()
+                .filter(PodResourceClaim::needed)
+                .flatMap(wanted -> Stream.ofNullable(deviceFailure(wanted)))
+                .findFirst();
+    }
+
+    private @Nullable String deviceFailure(PodResourceClaim wanted) {
+        String name = wanted.claimName();
+        if (name.isEmpty()) {
+            return "pod %s: ResourceClaim not created yet".formatted(GoQuote.of(pod.key()));
+        }
+        KubeObject claim = find(Resource.RESOURCE_CLAIMS, name).orElse(null);
+        if (claim == null) {
+            return "fetch ResourceClaim %s: resourceclaims.resource.k8s.io %s not found"
+                    .formatted(name, GoQuote.of(name));
+        }
+        if (!wanted.templateName().isEmpty() && !claim.controlledBy(pod.uid())) {
+            return "ResourceClaim %s was not created for pod %s (pod is not owner)"
+                    .formatted(claim.key(), pod.key());
+        }
+        if (!PodResourceClaim.isReserved(claim, pod)) {
+            return "pod %s (%s) is not allowed to use ResourceClaim %s (%s)"
+                    .formatted(pod.name(), pod.uid(), name, claim.uid());
+        }
+        // On a real node, the driver would find no such device.
+        return selectsNode(claim.at("status", "allocation", "nodeSelector"))
+                ? null
+                : "ResourceClaim %s: its devices are on another node".formatted(name);
     }
 
     private Optional<String> files(PodVolume volume) {

@@ -108,6 +108,9 @@ final class SimulatedLog {
                 lines.add(new Line(time, each.text()));
             }
         }
+        if (ended != null && Trees.text(ended, "reason").equals(NotRun.REASON)) {
+            lines.add(new Line(end, Trees.text(ended, "message")));
+        }
         if (explained && ended != null) {
             long code = Trees.number(ended, 0, "exitCode");
             lines.add(new Line(end, "ended:     " + end + " with exit code " + code));

@@ -24,7 +24,9 @@ import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -43,6 +45,9 @@ public final class VolumeProvisioner implements AutoCloseable {
     private static final int WORKERS = 4;
     private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
 
+    /** A refusal is reported again, because events expire. */
+    private static final Duration REFUSE_AGAIN = Duration.ofMinutes(10);
+
     private final ApiClient administrator;
     private final ServiceAccountClients accounts;
     private final ApiClient client;
@@ -57,6 +62,9 @@ public final class VolumeProvisioner implements AutoCloseable {
     private final ReconcileLoop<String> claims;
     private final ReconcileLoop<String> volumes;
     private final Thread thread;
+
+    /** For each clone that is still to be provisioned, the key of its original. */
+    private final Map<String, String> clones = new ConcurrentHashMap<>();
 
     /**
      * @param kubeconfig credentials of an administrator, with which the provisioner's account and
@@ -156,6 +164,12 @@ public final class VolumeProvisioner implements AutoCloseable {
     }
 
     private void claim(String key) {
+        clones.remove(key);
+        clones.forEach((clone, original) -> {
+            if (original.equals(key) && isBound(key)) {
+                claims.add(clone);
+            }
+        });
         PersistentVolumeClaim claim =
                 informers
                         .of(Resource.PERSISTENT_VOLUME_CLAIMS)
@@ -189,6 +203,14 @@ public final class VolumeProvisioner implements AutoCloseable {
         }
     }
 
+    private boolean isBound(String key) {
+        return informers
+                .of(Resource.PERSISTENT_VOLUME_CLAIMS)
+                .get(key)
+                .filter(claim -> new PersistentVolumeClaim(claim).bound())
+                .isPresent();
+    }
+
     /** One change at a time: its write brings the claim back for the other. */
     private void change(PersistentVolumeClaim claim, PersistentVolume volume) {
         if (VolumeExpansion.isWanted(claim)) {
@@ -211,12 +233,17 @@ public final class VolumeProvisioner implements AutoCloseable {
                 return;
             }
         }
+        if (!DataSources.original(claim).isEmpty()) {
+            clones.put(claim.key(), DataSources.original(claim));
+        }
         Optional<String> refusal =
                 claim.hasSelector()
                         ? Optional.of("claim.Spec.Selector is not supported")
-                        : folders.refusal(claim, storageClass);
+                        : folders.refusal(claim, storageClass)
+                                .or(() -> new DataSources(informers).refusal(claim));
         if (refusal.isPresent()) {
             failed(claim, storageClass, refusal.get());
+            claims.addAfter(claim.key(), REFUSE_AGAIN);
         } else if (folders.create(claim)) {
             attributes.check(claim, "ProvisioningFailed");
             createVolume(claim, storageClass, host);

@@ -25,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
  * <ul>
  *   <li>{@code pod {object}}: starts anew with a bound pod of one container and these fields
  *   <li>{@code unchecked}: turns the checks of pods off, and prints no events
- *   <li>{@code object {object}}: creates or replaces a ConfigMap, Secret or PVC
+ *   <li>{@code object {object}}: creates or replaces an object that the pod may refer to
  *   <li>{@code missing NAME ...}: sets {@code --missing-images}
  *   <li>{@code restart}: restarts the node
  *   <li>{@code change {object}}: changes the pod as a user would
@@ -123,7 +123,11 @@ final class LifecycleTranscript implements Transcripts.Interpreter {
             if (checks
                     && !List.of("Pulling", "Pulled", "Created", "Started")
                             .contains(event.reason())) {
-                out.add(event.type() + " " + event.reason() + ": " + event.message());
+                out.add(
+                        event.type()
+                                + " "
+                                + event.reason()
+                                + (": " + event.message()).stripTrailing());
             }
         }
         if (step.remove()) {

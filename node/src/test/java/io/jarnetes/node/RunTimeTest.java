@@ -123,6 +123,51 @@ class RunTimeTest {
         assertThat(new RunTime(container("", fields, ""), true).life()).isEqualTo(time(seconds));
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    helm.sh/hook: test | image: web | 126
+                    helm.sh/hook: test-success | args: [wget] | 126
+                    helm.sh/hook: 'post-install, Test' | args: [wget] | 126
+                    helm.sh/hook: test | args: [sh, -c, 'wget; echo done'] | 126
+                    helm.sh/hook: test | args: [sh, -c, 'echo a > /data/a'] | 126
+                    helm.sh/hook: test | args: [sh, -c, 'echo $A > /dev/null'] | 0
+                    helm.sh/hook: test | args: [sh, -c, 'echo "a > b"; exit 3'] | 3
+                    helm.sh/hook: test, jarnetes.io/exit-code: '0' | args: [wget] | 0
+                    helm.sh/hook: test, jarnetes.io/exit-after: 1s | args: [wget] | 0
+                    helm.sh/hook: test, jarnetes.io/exit-code: zero | args: [wget] | 126
+                    helm.sh/hook: test, jarnetes.io/helm-test: 'false' | args: [wget] | 0
+                    helm.sh/hook: post-install | args: [wget] | 0
+                    | args: [wget], stdinOnce: true | 126
+                    | args: [sh], stdinOnce: true, tty: true | 126
+                    | args: [sh, -c, 'echo $A'], stdinOnce: true | 126
+                    | args: [echo, a], stdinOnce: true | 0
+                    jarnetes.io/exit-code: '2' | args: [wget], stdinOnce: true | 2
+                    """)
+    void aResultThatSomebodyWaitsForIsNotMadeUp(
+            @Nullable String annotations, String fields, int code) {
+        String metadata = annotations == null ? "" : "annotations: {" + annotations + "}";
+        assertThat(new RunTime(container(metadata, fields, ""), true).exitCode()).isEqualTo(code);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    args: [sh], tty: true | false
+                    tty: true | false
+                    args: [sh] | true
+                    args: [wget], tty: true | true
+                    """)
+    void onlyATerminalKeepsRunningUnderRestartAlways(String fields, boolean fails) {
+        PodContainer container =
+                container("", fields + ", stdinOnce: true, restartPolicy: Always", "");
+        assertThat(new RunTime(container, true).failsAsNotRun()).isEqualTo(fails);
+    }
+
     @Test
     void theEventNamesWhatWasAssumed() {
         PodContainer container =

@@ -100,6 +100,51 @@ class VolumeProvisionerTest {
         assertThat(volume.present("spec", "nodeAffinity")).isFalse();
     }
 
+    private void claimFrom(String name, String source, String more) {
+        store.put(
+                Resource.PERSISTENT_VOLUME_CLAIMS,
+                TestObjects.merged(
+                        claim(name, "standard", ""),
+                        TestObjects.yaml(
+                                "{spec: {dataSourceRef: {%s}, %s}}".formatted(source, more))));
+    }
+
+    private List<String> failures() {
+        cluster.settle();
+        return store.list(Resource.EVENTS, "ns").stream()
+                .filter(event -> event.text("reason").equals("ProvisioningFailed"))
+                .map(event -> event.text("involvedObject", "name") + ": " + event.text("message"))
+                .toList();
+    }
+
+    @Test
+    void onlyAFittingCloneOfABoundClaimIsServedFromItsSource() {
+        String original = "kind: PersistentVolumeClaim, name: c";
+        claimFrom(
+                "restored", "apiGroup: snapshot.storage.k8s.io, kind: VolumeSnapshot, name: c", "");
+        claimFrom("filled", "apiGroup: example.com, " + original, "");
+        claimFrom("clone", original, "");
+        claimFrom("small", original, "resources: {requests: {storage: 1Gi}}");
+        claimFrom("block", original, "volumeMode: Block");
+        start();
+        cluster.until("five refusals", () -> failures().size() >= 5);
+        assertThat(failures()).anyMatch(text -> text.matches("clone: .*doesn't exist.*"));
+        assertThat(store.list(Resource.PERSISTENT_VOLUMES, "")).isEmpty();
+
+        KubeObject claim = claim("c", "standard", "");
+        volume("pvc-uid-c");
+        store.put(
+                Resource.PERSISTENT_VOLUME_CLAIMS,
+                TestObjects.with(
+                        claim,
+                        "{'spec': {'volumeName': 'pvc-uid-c'}, 'status': {'phase': 'Bound'}}"));
+        volume("pvc-uid-clone");
+        assertThat(failures())
+                .anyMatch(text -> text.matches("small: .*at least the 2Gi.*"))
+                .anyMatch(text -> text.matches("block: .*volumeMode Filesystem.*"));
+        assertThat(store.list(Resource.PERSISTENT_VOLUMES, "")).hasSize(2);
+    }
+
     private void freeVolume(String name, String spec) {
         KubeObject usual =
                 KubeObject.of(

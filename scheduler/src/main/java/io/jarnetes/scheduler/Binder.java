@@ -5,9 +5,13 @@ import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.Tasks;
 import io.jarnetes.kubemodel.Json;
+import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
+import io.jarnetes.kubemodel.parts.PodResourceClaim;
 import io.jarnetes.scheduler.framework.PodInfo;
 import java.time.Duration;
+import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -30,6 +34,22 @@ final class Binder {
     Binder(ApiClient client, Tasks bindings) {
         this.client = client;
         this.bindings = bindings;
+    }
+
+    /**
+     * Reserves allocated ResourceClaims for a pod, so that their devices aren't given back.
+     *
+     * @throws ApiException if a claim has changed since it was read
+     */
+    void reserve(Pod pod, List<KubeObject> claims) {
+        for (KubeObject claim : claims) {
+            if (!PodResourceClaim.isReserved(claim, pod)) {
+                ObjectNode status = claim.copyOfStatus();
+                Trees.children(status, "reservedFor")
+                        .add(Json.of("resource", "pods", "name", pod.name(), "uid", pod.uid()));
+                client.updateStatus(Resource.RESOURCE_CLAIMS, claim, status);
+            }
+        }
     }
 
     /**

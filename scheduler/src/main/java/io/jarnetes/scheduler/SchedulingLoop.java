@@ -15,6 +15,7 @@ import io.jarnetes.scheduler.framework.NodeInfo;
 import io.jarnetes.scheduler.framework.PodInfo;
 import io.jarnetes.scheduler.framework.Profile;
 import io.jarnetes.scheduler.framework.Snapshot;
+import io.jarnetes.scheduler.plugins.DynamicResources;
 import io.jarnetes.scheduler.plugins.VolumeBinding;
 import io.jarnetes.scheduler.queue.Nominator;
 import io.jarnetes.scheduler.queue.QueuedPod;
@@ -37,8 +38,11 @@ final class SchedulingLoop implements Runnable {
     /** How upstream's message ends if a plugin refused the pod before any node was checked. */
     private static final String NO_NODE_TO_FREE = " not found";
 
-    /** The message of upstream's DynamicResources plugin about a pod without claims. */
-    private static final String NO_CLAIMS = "no new claims to deallocate, ";
+    /** The steps of a binding, as upstream's errors name them. */
+    private static final String BINDING_VOLUMES = "PreBind plugin \"VolumeBinding\"";
+
+    private static final String RESERVING = "PreBind plugin \"DynamicResources\"";
+    private static final String BINDING = "Bind plugin \"DefaultBinder\"";
 
     /** Choosing nodes is faster than binding, and each unfinished binding holds a thread. */
     static final int MAX_BINDINGS = 500;
@@ -127,13 +131,15 @@ final class SchedulingLoop implements Runnable {
         }
     }
 
-    private void schedule(QueuedPod queued, Profile profile) throws InterruptedException {
+    private void schedule(QueuedPod queued, Profile configured) throws InterruptedException {
         PodInfo pod = queued.pod();
-        if (!claims.admits(pod.pod())) {
+        DynamicResources devices = claims.admit(pod.pod()).orElse(null);
+        if (devices == null) {
             // As upstream, the pod gets neither a condition nor an event.
             queue.failed(queued.refused(ClaimGate.PLUGIN), false);
             return;
         }
+        Profile profile = devices.claims().isEmpty() ? configured : configured.with(devices);
         // This may wait for a first list, so it comes before the snapshot.
         LabelSelector spread = siblings.of(pod.pod());
         Snapshot cluster = cache.snapshot().withNominated(nominator.byNode()).withSiblings(spread);
@@ -157,13 +163,18 @@ final class SchedulingLoop implements Runnable {
             }
             VolumeBinder.Plan plan =
                     volumes.assume(pod, node.name(), VolumeBinding.unbound(pod, node, cluster));
-            startBinding(queued, plan, profile);
+            startBinding(queued, plan, devices, profile);
             return;
         }
-        preempt(queued, placement.diagnosis(), profile, cluster);
+        preempt(queued, placement.diagnosis(), devices, profile, cluster);
     }
 
-    private void preempt(QueuedPod queued, Diagnosis diagnosis, Profile profile, Snapshot cluster) {
+    private void preempt(
+            QueuedPod queued,
+            Diagnosis diagnosis,
+            DynamicResources devices,
+            Profile profile,
+            Snapshot cluster) {
         PodInfo pod = queued.pod();
         Preemption.Result preemption = Preemption.find(pod, profile, cluster, diagnosis);
         NodeInfo node = preemption.node();
@@ -171,7 +182,8 @@ final class SchedulingLoop implements Runnable {
         if (diagnosis.refused()) {
             message += NO_NODE_TO_FREE;
         } else if (node == null) {
-            message += " " + NO_CLAIMS + preemption.message();
+            message +=
+                    " " + devices.afterFilters() + ", " + preemption.message() + devices.advice();
         }
         String nominated = node == null ? "" : node.name();
         boolean tried = preemption.tried() && !diagnosis.refused();
@@ -181,24 +193,26 @@ final class SchedulingLoop implements Runnable {
         }
     }
 
-    private void startBinding(QueuedPod queued, VolumeBinder.Plan plan, Profile profile)
+    private void startBinding(
+            QueuedPod queued, VolumeBinder.Plan plan, DynamicResources devices, Profile profile)
             throws InterruptedException {
         // A pod may wait for its volumes for minutes, and mustn't hold up others meanwhile.
         int turns = plan.choices().isEmpty() ? 1 : 0;
         bindingTurns.acquire(turns);
         bindings.start(() -> {
             try {
-                bind(queued, plan, profile);
+                bind(queued, plan, devices, profile);
             } finally {
                 bindingTurns.release(turns);
             }
         });
     }
 
-    private void bind(QueuedPod queued, VolumeBinder.Plan plan, Profile profile) {
+    private void bind(
+            QueuedPod queued, VolumeBinder.Plan plan, DynamicResources devices, Profile profile) {
         PodInfo pod = queued.pod();
         String node = plan.node();
-        boolean bound = false;
+        String step = BINDING_VOLUMES;
         try {
             if (!plan.choices().isEmpty()) {
                 if (!pod.nominatedNode().equals(node)) {
@@ -207,7 +221,9 @@ final class SchedulingLoop implements Runnable {
                 }
                 volumes.bind(plan, profile.limits().binding());
             }
-            bound = true;
+            step = RESERVING;
+            binder.reserve(pod.pod(), devices.claims());
+            step = BINDING;
             String actual = binder.bind(pod, node);
             queue.done(pod.uid());
             if (!actual.equals(node)) {
@@ -223,26 +239,18 @@ final class SchedulingLoop implements Runnable {
         } catch (RuntimeException e) {
             metrics.failed(queued);
             cache.forget(pod.uid());
-            if (bound && e instanceof ApiException refused && refused.notFound()) {
+            if (step.equals(BINDING) && e instanceof ApiException refused && refused.notFound()) {
                 queue.done(pod.uid());
             } else {
-                unbound(queued, bound, String.valueOf(e.getMessage()));
+                unbound(queued, "running " + step + ": " + e.getMessage());
             }
             queue.move(other -> true);
         }
     }
 
-    /**
-     * Records that a pod couldn't be bound; it is tried again later.
-     *
-     * @param volumes whether its volumes were bound
-     */
-    private void unbound(QueuedPod queued, boolean volumes, String error) {
+    /** Records that a pod couldn't be bound; it is tried again later. */
+    private void unbound(QueuedPod queued, String message) {
         PodInfo pod = queued.pod();
-        String message =
-                volumes
-                        ? "running Bind plugin \"DefaultBinder\": " + error
-                        : "running PreBind plugin \"VolumeBinding\": " + error;
         log.error("Error scheduling pod; retrying", "pod", pod.key(), "err", message);
         status.unscheduled(pod.pod(), "SchedulerError", message, "");
         // Only now, or that write could overwrite the result of the next attempt.

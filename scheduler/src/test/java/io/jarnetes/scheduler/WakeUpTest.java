@@ -147,8 +147,44 @@ class WakeUpTest {
     }
 
     private void resourceClaim(String metadata) {
-        world.put(Resource.RESOURCE_CLAIMS, "{metadata: {namespace: ns, %s}}".formatted(metadata));
+        world.put(
+                Resource.RESOURCE_CLAIMS,
+                "{metadata: {namespace: ns, %s}, status: {allocation: {devices: {}}}}"
+                        .formatted(metadata));
         world.settle();
+    }
+
+    private String refusal() {
+        world.settle();
+        return world.pod("p").condition("PodScheduled").message();
+    }
+
+    @Test
+    void aResourceClaimGetsItsDevices() {
+        node("b");
+        world.put(
+                Resource.RESOURCE_CLAIMS,
+                "{metadata: {namespace: ns, name: c}, spec: {devices: {requests: [{name: r, exactly: {deviceClassName: gpu}}]}}}");
+        waiting("1", ", resourceClaims: [{name: gpu, resourceClaimName: c}]");
+        assertThat(refusal()).contains("request r: device class gpu does not exist");
+
+        world.put(Resource.DEVICE_CLASSES, "{metadata: {name: gpu}}");
+        assertThat(refusal())
+                .contains("2 cannot allocate all claims. still not schedulable")
+                .doesNotContain("Jarnetes");
+        world.put(Resource.RESOURCE_SLICES, "{metadata: {name: s}}");
+        assertThat(refusal()).contains("replace it with upstream's");
+
+        world.edit(
+                Resource.RESOURCE_CLAIMS,
+                "c",
+                "{status: {allocation: {nodeSelector: {nodeSelectorTerms: [{matchExpressions: [{key: zone, operator: In, values: [c]}]}]}}}}");
+        assertThat(refusal()).contains("2 resourceclaim not available on the node");
+        node("c");
+        assertThat(world.where("p")).isEqualTo("c");
+        assertThat(world.get(Resource.RESOURCE_CLAIMS, "c").at("status", "reservedFor"))
+                .extracting(consumer -> consumer.path("uid").asString())
+                .containsExactly(world.pod("p").uid());
     }
 
     @Test

@@ -95,6 +95,10 @@ public record Resource(
                     "volumeattributesclasses",
                     "VolumeAttributesClass",
                     false);
+    public static final Resource DEVICE_CLASSES =
+            new Resource("resource.k8s.io", "v1", "deviceclasses", "DeviceClass", false);
+    public static final Resource RESOURCE_SLICES =
+            new Resource("resource.k8s.io", "v1", "resourceslices", "ResourceSlice", false);
     public static final Resource RESOURCE_CLAIMS =
             new Resource("resource.k8s.io", "v1", "resourceclaims", "ResourceClaim", true);
     public static final Resource RESOURCE_CLAIM_TEMPLATES =

@@ -48,6 +48,13 @@ public record Profile(
         scores = List.copyOf(scores);
     }
 
+    /** The same profile with one more filter, which runs last. */
+    public Profile with(FilterPlugin last) {
+        List<FilterPlugin> all = new ArrayList<>(filters);
+        all.add(last);
+        return new Profile(schedulerName, all, scores, percentageOfNodes, limits);
+    }
+
     /**
      * The result of placing a pod.
      *

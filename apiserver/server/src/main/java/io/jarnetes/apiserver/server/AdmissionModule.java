@@ -18,6 +18,7 @@ import io.jarnetes.apiserver.server.admission.policies.Policies;
 import io.jarnetes.apiserver.server.admission.webhooks.Webhooks;
 import io.jarnetes.apiserver.server.authorization.Authorizer;
 import io.jarnetes.apiserver.server.capacity.MemoryGuard;
+import io.jarnetes.apiserver.server.lab.HelmTests;
 import io.jarnetes.apiserver.server.lab.LabSettings;
 import io.jarnetes.apiserver.server.lab.MissingAddons;
 import io.jarnetes.apiserver.server.listers.RegistryListers;
@@ -49,11 +50,15 @@ interface AdmissionModule {
             ApiServerConfig config,
             AdmissionPlugins plugins,
             MissingAddons addons,
+            Listers listers,
             MemoryGuard memory) {
         // The guard comes first, so that no quota is charged for an object that it refuses.
         AdmissionChain chain =
                 plugins.chain(config.admission().enabled(), config.admission().disabled())
                         .after(memory);
+        if (addons.simulated()) {
+            chain = chain.then(new HelmTests(listers));
+        }
         return addons.missing().isEmpty() ? chain : chain.then(addons);
     }
 

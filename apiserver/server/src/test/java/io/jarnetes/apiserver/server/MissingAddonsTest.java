@@ -129,16 +129,12 @@ class MissingAddonsTest {
                     .contains("--addons=ingress", "ADDONS=ingress");
             assertThat(discovery(client, "kubectl top pod")).contains("--addons=metrics-server");
             assertThat(discovery(client, "kubectl get")).isEmpty();
-            String claims =
-                    SERVER + ", 'resourceClaims': [{'name': 'a', 'resourceClaimName': 'b'}]";
-            assertThat(create(client, APPS + "deployments", "{" + replicas(claims) + "}"))
-                    .contains("allocates no devices", "gets a node without devices");
             assertThat(
                             create(
                                     client,
-                                    "/apis/resource.k8s.io/v1/namespaces/default/resourceclaims",
-                                    "{}"))
-                    .contains("ResourceClaims stay pending");
+                                    "/apis/resource.k8s.io/v1/deviceclasses",
+                                    "{'extendedResourceName': 'example.com/gpu'}"))
+                    .contains("allocates no devices");
 
             create(client, NETWORKING + "ingressclasses", "{'controller': 'example.com/own'}");
             Eventually.until(
@@ -205,12 +201,10 @@ class MissingAddonsTest {
                 ServedClient client = new ServedClient(api.url())) {
             awaitReady(client);
             String madeUp = "exit code 0 is made up: the nodes are simulated";
-            assertThat(create(client, PODS, task("wget secret", true)))
-                    .contains("wget", madeUp)
+            assertThat(create(client, PODS, task("wget web", true))).isEmpty();
+            assertThat(create(client, PODS, task("wget secret", true).replace("Never", "Always")))
+                    .contains("will fail", "wget")
                     .doesNotContain("secret");
-            assertThat(create(client, PODS, task("echo $HOME", true)))
-                    .contains("an echo")
-                    .doesNotContain(madeUp);
             String test = task("wget web", false);
             assertThat(create(client, PODS, test)).contains("never ends");
             String job = "{'template': {'spec': " + test + "}}";
@@ -222,7 +216,14 @@ class MissingAddonsTest {
                                     "{'schedule': '@daily', 'jobTemplate': {'spec': " + job + "}}"))
                     .contains(madeUp);
             assertThat(send(client, "POST", PODS, annotated("'helm.sh/hook': 'test'", test)))
-                    .contains(madeUp);
+                    .contains("will fail", "jarnetes.io/exit-code=0");
+            assertThat(
+                            send(
+                                    client,
+                                    "POST",
+                                    BATCH + "jobs",
+                                    annotated("'helm.sh/hook': 'test'", job)))
+                    .contains("will fail");
             assertThat(
                             deploy(
                                     client,

@@ -32,6 +32,13 @@ public record PodResourceClaim(KubeObject pod, JsonNode tree) {
         return !claim.deleting() && (templateName().isEmpty() || claim.controlledBy(pod.uid()));
     }
 
+    /** Whether a ResourceClaim is reserved for a pod. Only an allocated one can be. */
+    public static boolean isReserved(KubeObject claim, KubeObject pod) {
+        return claim.at("status", "reservedFor")
+                .valueStream()
+                .anyMatch(consumer -> Trees.text(consumer, "uid").equals(pod.uid()));
+    }
+
     private JsonNode status() {
         for (JsonNode each : pod.at("status", "resourceClaimStatuses")) {
             if (Trees.text(each, "name").equals(name())) {

@@ -2,6 +2,7 @@ package io.jarnetes.kubemodel.simulated;
 
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.parts.Container;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
@@ -67,6 +68,10 @@ public record PodContainer(Pod pod, Container spec, Role role) {
     /** The pod as a kubelet's messages name it. */
     public String podText() {
         return pod.name() + "_" + pod.namespace() + "(" + pod.uid() + ")";
+    }
+
+    public Duration gracePeriod() {
+        return Duration.ofSeconds(pod.number(30, "spec", "terminationGracePeriodSeconds"));
     }
 
     /** Whether it is started again after it has ended with this code. */

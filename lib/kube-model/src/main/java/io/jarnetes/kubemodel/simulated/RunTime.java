@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** How long a simulated container, its hooks and its probes take, and how they end; pure. */
+/** How long a simulated container and its hooks take, and how they end; pure. */
 public final class RunTime {
 
     private static final String EXIT_AFTER = "jarnetes.io/exit-after";
@@ -21,11 +21,11 @@ public final class RunTime {
     /** The exit code of a process that SIGKILL ended. */
     public static final int KILLED = 137;
 
+    /** A shell's exit code for a command that it found but couldn't execute. */
+    private static final int NOT_RUN = 126;
+
     /** The least time of a task whose command isn't understood. */
     private static final Duration TASK_LIFE = Duration.ofSeconds(1);
-
-    /** The annotation of pods that Helm creates and then waits for until they have ended. */
-    private static final String HELM_HOOK = "helm.sh/hook";
 
     private static final Pattern PAUSE = Pattern.compile("(.*/)?pause([:@][^/]*)?");
 
@@ -65,6 +65,9 @@ public final class RunTime {
         if (script.loops()) {
             return Script.FOREVER;
         }
+        if (failsAsNotRun()) {
+            return Duration.ZERO;
+        }
         if (script.understood()) {
             // `kubectl run -i` waits until the pod is ready or has ended.
             return isAwaited() && container.restartsAfter(script.exitCode())
@@ -80,6 +83,9 @@ public final class RunTime {
 
     /** The exit code at the end of its life. */
     public int exitCode() {
+        if (failsAsNotRun()) {
+            return NOT_RUN;
+        }
         Integer annotated = annotatedCode();
         return annotated != null ? annotated : checks ? script.exitCode() : 0;
     }
@@ -99,10 +105,28 @@ public final class RunTime {
         return killed ? KILLED : 0;
     }
 
-    /** The time from its start to the first run of a probe, which counts as a success. */
-    public Duration delayOf(String probe) {
-        JsonNode spec = container.spec().tree();
-        return Duration.ofSeconds(checks ? Trees.number(spec, 0, probe, "initialDelaySeconds") : 0);
+    /** Whether it fails at once, because its result is all that it is for, and that isn't known. */
+    public boolean failsAsNotRun() {
+        if (!checks || script.loops() || script.notRun().isEmpty() && !script.redirects()) {
+            return false;
+        }
+        if (isHelmTest()) {
+            // Helm reads only the exit code. Many tests have their steps in init containers.
+            return (container.role() == Role.MAIN || container.role() == Role.INIT)
+                    && (!script.understood() || script.redirects())
+                    && !isPodAnnotated();
+        }
+        return isAwaited() && !isSession() && !isAnnotated();
+    }
+
+    /** Why it {@link #failsAsNotRun}, for a sentence about the container. */
+    public String whyNotRun() {
+        return script.notRun().isEmpty() ? "its command" : String.join(", ", script.notRun());
+    }
+
+    /** The way out of {@link #failsAsNotRun} that needs no workers. */
+    public static String howToAssume() {
+        return "the Pod's annotation " + EXIT_CODE + "=0";
     }
 
     /**
@@ -139,6 +163,10 @@ public final class RunTime {
         return !annotation(EXIT_AFTER).isEmpty() || annotatedCode() != null;
     }
 
+    private boolean isPodAnnotated() {
+        return !pod.annotation(EXIT_AFTER).isEmpty() || isCode(pod.annotation(EXIT_CODE));
+    }
+
     public List<String> invalidAnnotations() {
         List<String> invalid = new ArrayList<>();
         if (!annotation(EXIT_AFTER).isEmpty() && exitAfter() == null) {
@@ -164,7 +192,11 @@ public final class RunTime {
 
     private @Nullable Integer annotatedCode() {
         String code = annotation(EXIT_CODE);
-        return code.matches("[-+]?\\d{1,9}") ? Integer.valueOf(code) : null;
+        return isCode(code) ? Integer.valueOf(code) : null;
+    }
+
+    private static boolean isCode(String text) {
+        return text.matches("[-+]?\\d{1,9}");
     }
 
     public static Duration longer(Duration one, Duration other) {
@@ -172,16 +204,40 @@ public final class RunTime {
     }
 
     /** Whether {@code kubectl run -i} waits for its output. */
-    public boolean isAwaited() {
-        return Trees.flag(container.spec().tree(), "stdinOnce");
+    private boolean isAwaited() {
+        return container.role() == Role.MAIN
+                && pod.controller() == null
+                && Trees.flag(container.spec().tree(), "stdinOnce");
+    }
+
+    /** A terminal for a person has no result. The attempt to attach says why it doesn't work. */
+    private boolean isSession() {
+        List<String> line = container.spec().commandLine();
+        return container.restartsAfter(0)
+                && Trees.flag(container.spec().tree(), "tty")
+                && (line.isEmpty() || Script.isShell(line));
+    }
+
+    private boolean isHelmTest() {
+        String said = pod.annotation(HelmHook.IS_TEST);
+        return (said.isEmpty() ? HelmHook.of(pod).hasTest() : said.equals("true")) && mayEnd();
     }
 
     /** A Helm hook whose containers always restart would never end, on real nodes either. */
+    private boolean mayEnd() {
+        return !pod.restartPolicy().equals("Always");
+    }
+
     private boolean isTask() {
+        boolean hook = !HelmHook.of(pod).occasions().isEmpty() && mayEnd();
+        return container.role() == Role.MAIN && (hook || jobOf(pod) != null);
+    }
+
+    /** The Job that controls a pod; null if none does. */
+    public static @Nullable OwnerReference jobOf(Pod pod) {
         OwnerReference owner = pod.controller();
-        boolean hook =
-                !pod.annotation(HELM_HOOK).isEmpty() && !pod.restartPolicy().equals("Always");
-        boolean job = owner != null && owner.kind().equals("Job") && owner.group().equals("batch");
-        return container.role() == Role.MAIN && (hook || job);
+        return owner != null && owner.kind().equals("Job") && owner.group().equals("batch")
+                ? owner
+                : null;
     }
 }

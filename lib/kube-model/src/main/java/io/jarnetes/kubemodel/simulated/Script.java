@@ -29,6 +29,7 @@ public final class Script {
     private static final Map<String, Integer> UNIT_SECONDS = Map.of("m", 60, "h", 3600, "d", 86400);
     private static final Pattern LOOP =
             Pattern.compile("(?m)(^|;|&&) *while +(true|:|sleep +\\w+) *[;\n]\\s*do\\b");
+    private static final Pattern REDIRECTION = Pattern.compile("[<>]++(?! ?/dev/null)");
     private static final Pattern WAY_OUT = Pattern.compile("\\b(break|exit|exec|kill|done *&)");
 
     /** A line that the script prints, so long after its start. */
@@ -39,6 +40,8 @@ public final class Script {
     private Duration time = Duration.ZERO;
     private int exitCode;
     private boolean understood = true;
+    private boolean branchesOnGuess;
+    private boolean redirects;
     private boolean loops;
     private boolean stopsAtErrors;
     private boolean ended;
@@ -82,6 +85,21 @@ public final class Script {
         return understood;
     }
 
+    /** Whether a command ran only because an unknown one was assumed to succeed. */
+    boolean branchesOnGuess() {
+        return branchesOnGuess;
+    }
+
+    /** Whether a command opens a file, which may fail whatever the command is. */
+    boolean redirects() {
+        return redirects;
+    }
+
+    /** Whether the line is a shell without a script. */
+    static boolean isShell(List<String> line) {
+        return line.size() == 1 && SHELL.matcher(fileName(line.getFirst())).matches();
+    }
+
     /** Whether it has a loop that nothing ends. */
     public boolean loops() {
         return loops;
@@ -118,6 +136,10 @@ public final class Script {
             if (command.conditional() && exitCode != 0) {
                 continue;
             }
+            branchesOnGuess |= command.conditional() && !understood;
+            redirects |=
+                    !command.literal()
+                            && REDIRECTION.matcher(String.join(" ", command.words())).find();
             builtIn(command);
             boolean tested = i + 1 < commands.size() && commands.get(i + 1).conditional();
             ended |= stopsAtErrors && exitCode != 0 && !tested;

@@ -70,12 +70,6 @@ public record MissingAddons(
         if (object == null) {
             return List.of();
         }
-        List<Warning> warnings = new ArrayList<>(programs(write, object));
-        UnallocatedDevices.of(write, object).map(Warning::new).ifPresent(warnings::add);
-        return warnings;
-    }
-
-    private List<Warning> programs(AdmissionAttributes write, ObjectNode object) {
         Optional<Warning> addon = addon(write, object);
         if (addon.isPresent() || !simulated) {
             return addon.map(List::of).orElse(List.of());
@@ -103,6 +97,10 @@ public record MissingAddons(
                     needsWorkers(
                             write.group().equals("snapshot.storage.k8s.io"),
                             "no CSI driver takes this snapshot");
+            case "deviceclasses" ->
+                    write.group().equals("resource.k8s.io")
+                            ? deviceClass(object)
+                            : Optional.empty();
             case "csidrivers" ->
                     needsWorkers(
                             write.group().equals("storage.k8s.io"), "this CSI driver isn't run");
@@ -112,6 +110,15 @@ public record MissingAddons(
                             "no controller acts on this autoscaler");
             default -> Optional.empty();
         };
+    }
+
+    /** A Pod that asks for this resource is only told that no node has enough of it. */
+    private static Optional<Warning> deviceClass(JsonNode deviceClass) {
+        return Trees.present(deviceClass, "spec", "extendedResourceName")
+                ? Optional.of(
+                        new Warning(
+                                "Jarnetes' scheduler allocates no devices: unless upstream's kube-scheduler replaces it, extendedResourceName has no effect"))
+                : Optional.empty();
     }
 
     private Optional<Warning> policy() {

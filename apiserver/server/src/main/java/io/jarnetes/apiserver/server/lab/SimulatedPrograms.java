@@ -7,6 +7,7 @@ import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
+import io.jarnetes.kubemodel.simulated.HelmHook;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,10 +41,13 @@ record SimulatedPrograms(Listers listers, boolean checks, boolean oneScheduler) 
                     "daemonsets.apps",
                     "replicasets.apps",
                     "replicationcontrollers" ->
-                    workload(write, object, podOf(object.spec(), false));
-            case "jobs.batch" -> workload(write, object, podOf(object.spec(), true));
+                    workload(write, object, podOf(object.spec(), "apps/v1", write.kind()));
+            case "jobs.batch" -> workload(write, object, podOfJob(write, object));
             case "cronjobs.batch" ->
-                    workload(write, object, podOf(object.at("spec", "jobTemplate", "spec"), true));
+                    workload(
+                            write,
+                            object,
+                            podOf(object.at("spec", "jobTemplate", "spec"), "batch/v1", "Job"));
             default ->
                     checks && write.operation() == Operation.CREATE
                             ? new SimulatedOperators(listers)
@@ -53,17 +57,25 @@ record SimulatedPrograms(Listers listers, boolean checks, boolean oneScheduler) 
         };
     }
 
+    private Pod podOfJob(AdmissionAttributes write, KubeObject job) {
+        Pod pod = podOf(job.spec(), "batch/v1", "Job");
+        if (!new HelmTests(listers).runsAsTest(HelmHook.of(job), write.namespace())) {
+            return pod;
+        }
+        ObjectNode marked = pod.copy();
+        Trees.child(Trees.child(marked, "metadata"), "annotations").put(HelmHook.IS_TEST, "true");
+        return new Pod(KubeObject.of(marked));
+    }
+
     /** The Pod that a controller would make of a workload's template. */
-    private static Pod podOf(JsonNode spec, boolean job) {
+    private static Pod podOf(JsonNode spec, String apiVersion, String kind) {
         ObjectNode pod =
                 spec.path("template") instanceof ObjectNode template
                         ? template.deepCopy()
                         : Trees.object();
-        if (job) {
-            Trees.child(pod, "metadata")
-                    .putArray("ownerReferences")
-                    .add(Json.of("apiVersion", "batch/v1", "kind", "Job", "controller", true));
-        }
+        Trees.child(pod, "metadata")
+                .putArray("ownerReferences")
+                .add(Json.of("apiVersion", apiVersion, "kind", kind, "controller", true));
         return new Pod(KubeObject.of(pod));
     }
 

@@ -8,9 +8,11 @@ import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.tests.support.Tools;
 import io.jarnetes.tests.support.UpstreamPrograms;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,5 +67,19 @@ class HelmTest {
         assertThat(tools.ok(kubectl + "get pvc --no-headers")).contains("data-db-0", "data-db-1");
         tools.ok(kubectl + "delete pvc --all --timeout=50s");
         tools.until("kubectl get pv", text -> !text.contains(version + "/data-db-"));
+    }
+
+    /** Both hooks run at the install too, where they must not fail. */
+    @Test
+    void aTestThatWasNotRunFails() {
+        String helm = UpstreamPrograms.path("helm-3/usr/bin/helm") + " --namespace checks ";
+        Path chart = CHART.resolveSibling("chart-of-checks");
+        tools.ok(helm + "install c " + chart + " --create-namespace --wait --timeout 50s");
+        for (String name : List.of("pod", "job")) {
+            assertThat(tools.ok(helm + "test c --timeout 50s --filter name=" + name + " || true"))
+                    .containsPattern("TEST SUITE: +" + name + "\n.*\n.*\nPhase: +Failed");
+        }
+        assertThat(tools.ok("kubectl -n checks get pods")).containsPattern("job-\\w+ +0/1 +NotRun");
+        assertThat(tools.ok("kubectl -n checks logs pod")).contains("\"wget\" was not run");
     }
 }

@@ -113,9 +113,10 @@ class WorkloadsTest {
         String run = kubectl("run x --rm -i --quiet --restart=Never --image=busybox -- ");
         assertThat(tools.ok(run + "echo hi")).isEqualTo("hi\n");
         assertThat(tools.run(run + "sh -c 'exit 3'").status()).isEqualTo(3);
-        assertThat(tools.ok(run + "wget web"))
-                .startsWith("Warning: ")
-                .contains("exit code 0 is made up", "\nThis container is simulated");
+        assertThat(tools.ok(run + "wget web; echo $?"))
+                .startsWith("This container is simulated")
+                .contains("was not run", "terminated (NotRun)")
+                .endsWith("\n126\n");
     }
 
     /** The node reads the Secret with its own credentials. */
