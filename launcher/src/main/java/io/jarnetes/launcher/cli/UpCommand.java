@@ -219,7 +219,7 @@ public final class UpCommand extends OwnCommand {
         invocation
                 .out()
                 .println(
-                        "--from is only for a new cluster, so this one goes on as it was; `docker compose down --volumes` starts it over, and loses its objects");
+                        "--from is only for a new cluster, so this one goes on as it was; `docker compose down --volumes` starts it over");
         return null;
     }
 
