@@ -97,7 +97,10 @@ class ImageScriptsTest {
         return inTheImage(
                 """
                 set -e; mkdir /volume; cd /data
-                start() { bash -euo pipefail -c 'name=jarnetes as=(); . /opt/lab/volume; follow_volume up --data-dir=/data'; }
+                start() {
+                  bash -euo pipefail -c 'name=jarnetes as=(); . /opt/lab/volume
+                    follow_volume up --data-dir=/data; mkdir -p logs; wait'
+                }
                 cluster() { # NAME: one whose volume is gone
                   mkdir -p logs join pki etcd-1
                   echo $1 | tee logs/.volume join/token pki/key etcd-1/data .hidden > jarnetes.properties
@@ -113,7 +116,7 @@ class ImageScriptsTest {
                         """
                         mkdir -p snapshots/mine; touch snapshots/before-start-over-1.zip night.db
                         for n in {1..11}; do cluster $n; start &> /tmp/log; done
-                        mkdir logs; echo failed > logs/.volume; start
+                        echo failed > logs/.volume; start
                         grep -o 'jarnetes snapshot restore.*' /tmp/log
                         echo $(cat snapshots/*-12/{.hidden,*/[a-z]*}) $(ls -A . join) $(ls -v snapshots)
                         """);
@@ -139,7 +142,7 @@ class ImageScriptsTest {
                         EOF
                         chmod +x /usr/local/bin/mv; export -f start
                         until setsid --wait --fork bash -c start; do ((++kills < 20)); done &> /dev/null
-                        echo $((kills > 5)) $(find . -type f | sort)
+                        echo $((kills > 5)) $(find . -type f ! -path ./logs/.volume | sort)
                         """);
         assertThat(output.replace("./snapshots/before-start-over-1/", "+"))
                 .isEqualTo("1 +.hidden +etcd-1/data +jarnetes.properties +join/token +pki/key\n");
