@@ -33,10 +33,7 @@ final class ServerNotes {
 
     /** Asks the control plane to keep notes, and to print its warnings. */
     static void record(ServerProcess server, Duration limit) {
-        if (server.commandIfKnown("record", limit).isEmpty()) {
-            Warnings.print(
-                    "the runtime is older than the library, so skipped webhooks and denied requests aren't reported");
-        }
+        server.command("record", limit);
     }
 
     /** Prints a line of the control plane's output if it is a warning. */
@@ -46,9 +43,8 @@ final class ServerNotes {
         }
     }
 
-    /** An older runtime has no notes, and all its revisions count as recent. */
     static Recent since(ServerProcess server, Instant start, Duration limit) {
-        List<String> lines = server.commandIfKnown("notes " + start, limit).orElse(List.of("0"));
+        List<String> lines = server.command("notes " + start, limit);
         List<Note> notes = new ArrayList<>();
         for (String line : lines.subList(1, lines.size())) {
             String[] fields = line.split("\t", -1);

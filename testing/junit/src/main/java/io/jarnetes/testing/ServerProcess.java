@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -177,20 +176,7 @@ final class ServerProcess implements AutoCloseable {
      * @return the lines of its result; most commands have none
      * @throws JarnetesException if the command is refused
      */
-    List<String> command(String command, Duration limit) {
-        Optional<List<String>> result = commandIfKnown(command, limit);
-        if (result.isEmpty()) {
-            throw new JarnetesException(
-                    command
-                            + ": the control plane is older than this library, and can't do that;"
-                            + " update the runtime that jarnetes.runtime, JARNETES_RUNTIME or the"
-                            + " dependency io.jarnetes:runtime names, or the one on the PATH");
-        }
-        return result.get();
-    }
-
-    /** Like {@link #command}, but empty if the control plane is too old for the command. */
-    synchronized Optional<List<String>> commandIfKnown(String command, Duration limit) {
+    synchronized List<String> command(String command, Duration limit) {
         try {
             commands.write((command + "\n").getBytes(StandardCharsets.UTF_8));
             commands.flush();
@@ -211,12 +197,16 @@ final class ServerProcess implements AutoCloseable {
             }
         }
         if (answer.startsWith("error " + command + ": unknown command")) {
-            return Optional.empty();
+            throw new JarnetesException(
+                    command
+                            + ": the control plane is older than this library, and can't do that;"
+                            + " update the runtime that jarnetes.runtime, JARNETES_RUNTIME or the"
+                            + " dependency io.jarnetes:runtime names, or the one on the PATH");
         }
         if (answer.startsWith("error ")) {
             throw new JarnetesException(answer.substring("error ".length()));
         }
-        return Optional.of(result);
+        return result;
     }
 
     /** Keeps the process running when this JVM ends, until somebody stops it. */

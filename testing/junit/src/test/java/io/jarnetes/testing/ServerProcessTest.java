@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -124,17 +123,6 @@ class ServerProcessTest {
 
             assertThatThrownBy(() -> server.command("reset start", LIMIT))
                     .hasMessage("reset start: no");
-        }
-    }
-
-    @Test
-    void anOlderRuntimeHasNoNotes() {
-        try (ServerProcess server =
-                shell(
-                        "echo ready in 0 s; while read -r a; do echo error $a: unknown command; done")) {
-            ServerNotes.record(server, LIMIT);
-            assertThat(ServerNotes.since(server, Instant.EPOCH, LIMIT))
-                    .isEqualTo(new ServerNotes.Recent(0, List.of()));
         }
     }
 }
