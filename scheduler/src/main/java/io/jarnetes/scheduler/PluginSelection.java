@@ -17,29 +17,37 @@ import tools.jackson.databind.JsonNode;
  * @param plugins the field of that name
  */
 record PluginSelection(JsonNode plugins) {
-    /** Upstream's default plugins, including those that do nothing here. */
-    static final Set<String> KNOWN =
-            Set.of(
-                    "DefaultBinder",
-                    "DefaultPreemption",
-                    "DynamicResources",
-                    "ImageLocality",
-                    "InterPodAffinity",
-                    "NodeAffinity",
-                    "NodeDeclaredFeatures",
-                    "NodeName",
-                    "NodePorts",
-                    "NodeResourcesBalancedAllocation",
-                    "NodeResourcesFit",
-                    "NodeUnschedulable",
-                    "NodeVolumeLimits",
-                    "PodTopologySpread",
-                    "PrioritySort",
-                    "SchedulingGates",
-                    "TaintToleration",
-                    "VolumeBinding",
-                    "VolumeRestrictions",
-                    "VolumeZone");
+    /** Upstream's default plugins and their extension points, even those that do nothing here. */
+    private static final Map<String, List<String>> POINTS =
+            """
+            DefaultBinder bind
+            DefaultPreemption preEnqueue postFilter
+            DynamicResources preEnqueue preFilter filter postFilter score reserve preBind
+            ImageLocality score
+            InterPodAffinity preFilter filter preScore score
+            NodeAffinity preFilter filter preScore score
+            NodeDeclaredFeatures preFilter filter
+            NodeName filter
+            NodePorts preFilter filter
+            NodeResourcesBalancedAllocation preScore score
+            NodeResourcesFit preFilter filter preScore score placementScore
+            NodeUnschedulable filter
+            NodeVolumeLimits preFilter filter
+            PodTopologySpread preFilter filter preScore score
+            PrioritySort queueSort
+            SchedulingGates preEnqueue
+            TaintToleration filter preScore score
+            VolumeBinding preFilter filter preScore score reserve preBind
+            VolumeRestrictions preFilter filter
+            VolumeZone preFilter filter
+            """
+                    .lines()
+                    .map(line -> List.of(line.split(" ")))
+                    .collect(
+                            Collectors.toUnmodifiableMap(
+                                    List::getFirst, words -> words.subList(1, words.size())));
+
+    static final Set<String> KNOWN = POINTS.keySet();
 
     /** A step that can't be left out here while the plugin's main step runs. */
     private record Step(String plugin, String point, String main) {}
@@ -58,12 +66,29 @@ record PluginSelection(JsonNode plugins) {
                     new Step("PodTopologySpread", "preScore", "score"),
                     new Step("TaintToleration", "preScore", "score"));
 
-    /** Messages about plugins that are disabled where upstream or we can't do without them. */
+    /**
+     * Messages about plugins that are enabled where they can't run, or disabled where they must.
+     */
     List<String> errors(String scheduler) {
         List<String> errors = new ArrayList<>();
         String prefix =
                 "initializing profiles: creating profile for scheduler name " + scheduler + ": ";
         String profile = "for profile with scheduler name " + GoQuote.of(scheduler);
+        for (String point : plugins.propertyNames()) {
+            for (JsonNode each : Trees.items(plugins, point, "enabled")) {
+                String name = Trees.scalar(each, "name");
+                List<String> points = POINTS.get(name);
+                if (points != null && !points.contains(point) && !point.equals("multiPoint")) {
+                    errors.add(
+                            "%splugin \"%s\" does not extend %c%sPlugin plugin"
+                                    .formatted(
+                                            prefix,
+                                            name,
+                                            Character.toUpperCase(point.charAt(0)),
+                                            point.substring(1)));
+                }
+            }
+        }
         if (!isOn("PrioritySort", "queueSort")) {
             errors.add(prefix + "only one queue sort plugin required " + profile + ", but got 0");
         } else if (!isOn("DefaultBinder", "bind")) {

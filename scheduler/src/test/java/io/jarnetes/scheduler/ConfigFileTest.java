@@ -251,6 +251,7 @@ class ConfigFileTest {
                     profiles: [{plugins: {multiPoint: {disabled: [{name: SchedulingGates}]}}}] | disabling SchedulingGates is not supported yet
                     profiles: [{plugins: {preBind: {disabled: [{name: VolumeBinding}]}}}] | VolumeBinding needs its step preBind
                     profiles: [{pluginConfig: [{name: VolumeBinding, args: {shape: [{score: 1}]}}]}] | [{"Score":1}]: unexpected field `shape`
+                    profiles: [{plugins: {filter: {enabled: [{name: ImageLocality}]}}}] | plugin "ImageLocality" does not extend FilterPlugin plugin
                     extenders: [{urlPrefix: x}] | extenders are not supported yet
                     profiles: [{plugins: {filter: {enabled: [{name: Mine}]}}}] | "Mine" does not exist
                     profiles: [{pluginConfig: [{name: NodeAffinity, args: {added: {}}}]}] | unknown field "profiles[0].pluginConfig[0].args.added"

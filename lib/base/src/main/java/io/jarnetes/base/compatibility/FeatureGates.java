@@ -17,12 +17,14 @@ import java.util.Map;
 final class FeatureGates {
 
     /**
+     * @param exists whether the emulated version has the gate
      * @param initial the default in the emulated version
      * @param locked whether it can't be changed from that default
      * @param actual the value that Jarnetes follows
      * @param harmless whether the other value is accepted too
      */
-    private record Gate(boolean initial, boolean locked, boolean actual, boolean harmless) {}
+    private record Gate(
+            boolean exists, boolean initial, boolean locked, boolean actual, boolean harmless) {}
 
     private final Map<String, Gate> known = new HashMap<>();
     private final Map<String, Boolean> given = new LinkedHashMap<>();
@@ -40,6 +42,7 @@ final class FeatureGates {
             known.put(
                     words[0],
                     new Gate(
+                            !state.equals("-"),
                             state.startsWith("true"),
                             state.endsWith("!"),
                             newest.startsWith("true") && !line.endsWith(" missing"),
@@ -48,6 +51,11 @@ final class FeatureGates {
         settings.forEach(this::set);
         given.forEach((name, on) -> {
             Gate gate = gate(name);
+            if (!gate.exists) {
+                throw new IllegalArgumentException(
+                        "cannot set feature gate %s to %s, feature is PreAlpha at emulated version %s, min compatibility version 1.%s"
+                                .formatted(name, on, version.text(), version.minCompatibility()));
+            }
             if (gate.locked && gate.initial != on) {
                 throw new IllegalArgumentException(
                         "cannot set feature gate %s to %s, feature is locked to %s"

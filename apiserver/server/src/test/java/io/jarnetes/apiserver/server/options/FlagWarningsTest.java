@@ -117,6 +117,7 @@ class FlagWarningsTest {
                     feature-gates=AllBeta=false | AllBeta=false is not supported yet
                     feature-gates=AllAlpha=true | AllAlpha=true is not supported yet
                     feature-gates=WatchList=false emulated-version=1.33 | WatchList=false is not supported yet
+                    feature-gates=EnvFiles=true emulated-version=1.33 | cannot set feature gate EnvFiles to true, feature is PreAlpha at emulated version 1.33, min compatibility version 1.32
                     feature-gates=ClusterTrustBundle=true | add --runtime-config=certificates.k8s.io/v1beta1/clustertrustbundles=true
                     feature-gates=MutatingAdmissionPolicy=false | add --runtime-config=admissionregistration.k8s.io/v1/mutatingadmissionpolicies=false
                     runtime-config=x=maybe | runtime-config invalid key x
