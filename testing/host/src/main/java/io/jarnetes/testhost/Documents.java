@@ -16,8 +16,8 @@ import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Reads a manifest as kubectl does: YAML documents, or one JSON object after another. A key that
- * occurs twice is refused, because one of its values would be lost.
+ * Reads a manifest as kubectl does: YAML documents, or one JSON object after another. Unlike
+ * kubectl, it refuses a key with two different values, because one of them would be lost.
  */
 final class Documents {
 

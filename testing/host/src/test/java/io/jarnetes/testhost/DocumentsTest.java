@@ -19,6 +19,7 @@ class DocumentsTest {
                     {"a": 1};---;{a: 2} | 1 {"a":1} 2 {"a":2}
                     {a: 0644, b: yes, c: "no", d: ~, e: 1_000} | 1 {"a":420,"b":true,"c":"no","d":null,"e":1000}
                     a: &x {b: 1, c: 1};d: {<<: *x, c: 2} | 1 {"a":{"b":1,"c":1},"d":{"b":1,"c":2}}
+                    a: 1;a: 1 | 1 {"a":1}
                     a: é | 1 {"a":"\\u00E9"}
                     """)
     void documentsAreReadAsByKubectl(String text, String expected) {

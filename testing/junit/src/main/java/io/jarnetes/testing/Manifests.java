@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the objects of YAML or JSON files, and of folders with such files. */
@@ -149,16 +150,19 @@ final class Manifests {
                         + "/"
                         + resource.text("name");
         KubernetesSerialization json = client.getKubernetesSerialization();
-        String body = json.asJson(withoutRevision(object));
+        Map<Object, Object> fields = withoutRevision(object);
         try {
-            client.raw(path + "?fieldValidation=Strict", "POST", body);
+            client.raw(
+                    path + "?fieldValidation=Strict",
+                    "POST",
+                    json.asJson(withoutNulls(new Tree(fields))));
         } catch (KubernetesClientException e) {
             // The cluster makes some objects itself, such as those named default.
             if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
                 throw e;
             }
             client.resource(json.convertValue(object.map(), GenericKubernetesResource.class))
-                    .patch(PatchContext.of(PatchType.JSON_MERGE), body);
+                    .patch(PatchContext.of(PatchType.JSON_MERGE), json.asJson(fields));
         }
         if (object.group().equals("apiextensions.k8s.io")) {
             Waiting.awaitReady(
@@ -167,6 +171,22 @@ final class Manifests {
                     json.convertValue(object.map(), GenericKubernetesResource.class),
                     limit);
         }
+    }
+
+    /** {@code kubectl apply} leaves these fields out of a new object, even if they are unknown. */
+    private static @Nullable Object withoutNulls(Tree tree) {
+        if (tree.value() instanceof List) {
+            List<@Nullable Object> items = new ArrayList<>();
+            tree.list().forEach(item -> items.add(withoutNulls(item)));
+            return items;
+        }
+        if (!(tree.value() instanceof Map)) {
+            return tree.value();
+        }
+        Map<Object, @Nullable Object> fields = new LinkedHashMap<>();
+        tree.map().forEach((key, value) -> fields.put(key, withoutNulls(new Tree(value))));
+        fields.values().removeIf(Objects::isNull);
+        return fields;
     }
 
     /** An object that was exported from another cluster has one, and kubectl drops it too. */

@@ -197,7 +197,6 @@ class ManifestsTest {
             textBlock =
                     """
                     v1, kind: ConfigMap, date: {a: b} | unknown field "date"
-                    v1, kind: ConfigMap, date: null | unknown field "date"
                     v1, kind: ConfigMap, data: {a: b, a: c} | the key "a" occurs twice
                     v1, kind: ConfigMap, data: {port: 80} | cannot unmarshal number
                     v1, kind: ConfigMap, data: {debug: yes} | cannot unmarshal bool
@@ -222,7 +221,8 @@ class ManifestsTest {
                         metadata: {name: a, resourceVersion: "7", annotations: {by: José}}
                         spec:
                           hostNetwork: yes
-                          containers: [{name: a, image: a, resources: {limits: {cpu: 0.5}}}]
+                          hostNetwork: yes
+                          containers: [{name: a, image: a, unknown: null, resources: {limits: {cpu: 0.5}}}]
                           volumes: [{name: a, secret: {secretName: a, defaultMode: 0400}}]
                         ---
                         apiVersion: rbac.authorization.k8s.io/v1

@@ -6,6 +6,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,12 @@ final class NodeDecoder {
     private long aliasedCharacters;
     private int aliases;
     private int depth;
+    private boolean lostValue;
+
+    /** Whether a key that occurs twice has had different values. */
+    boolean hasLostValue() {
+        return lostValue;
+    }
 
     /** What a strict reader would complain about; null for nothing. */
     @Nullable String strictError() {
@@ -144,6 +151,7 @@ final class NodeDecoder {
             }
             Object decodedValue = decode(value);
             if (map.containsKey(key)) {
+                lostValue |= !Objects.equals(map.get(key), decodedValue);
                 twice.add(
                         "line "
                                 + (value.line() + 1)

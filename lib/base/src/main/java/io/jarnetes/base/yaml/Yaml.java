@@ -73,25 +73,25 @@ public final class Yaml {
         if (document == null) {
             return new Document(JsonTrees.of(null), null);
         }
-        return decode(document);
+        NodeDecoder decoder = new NodeDecoder();
+        Object value = decoder.decode(document);
+        return new Document(JsonTrees.of(value), decoder.strictError());
     }
 
     /**
-     * Reads all documents of a text.
+     * Reads all documents of a text. A key that is repeated with the same value is no strict error
+     * here, because nothing is lost.
      *
      * @throws YamlException if it can't be read
      */
     public static List<Document> all(String text) throws YamlException {
         List<Document> documents = new ArrayList<>();
         for (YamlNode node : DocumentParser.all(text)) {
-            documents.add(decode(node));
+            NodeDecoder decoder = new NodeDecoder();
+            JsonNode tree = JsonTrees.of(decoder.decode(node));
+            documents.add(
+                    new Document(tree, decoder.hasLostValue() ? decoder.strictError() : null));
         }
         return documents;
-    }
-
-    private static Document decode(YamlNode document) throws YamlException {
-        NodeDecoder decoder = new NodeDecoder();
-        Object value = decoder.decode(document);
-        return new Document(JsonTrees.of(value), decoder.strictError());
     }
 }
