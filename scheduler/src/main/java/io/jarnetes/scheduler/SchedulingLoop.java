@@ -179,7 +179,11 @@ final class SchedulingLoop implements Runnable {
         Preemption.Result preemption = Preemption.find(pod, profile, cluster, diagnosis);
         NodeInfo node = preemption.node();
         String message = diagnosis.message(cluster.nodes().size());
-        if (diagnosis.refused()) {
+        if (diagnosis.refused() && diagnosis.plugins().equals(ClaimGate.PLUGIN)) {
+            // Upstream's plugin has kept no claims when it refuses a pod.
+            message +=
+                    " " + DynamicResources.NO_CLAIMS.afterFilters() + ", " + preemption.message();
+        } else if (diagnosis.refused()) {
             message += NO_NODE_TO_FREE;
         } else if (node == null) {
             message +=

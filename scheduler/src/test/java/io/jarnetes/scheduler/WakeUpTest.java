@@ -166,7 +166,9 @@ class WakeUpTest {
                 Resource.RESOURCE_CLAIMS,
                 "{metadata: {namespace: ns, name: c}, spec: {devices: {requests: [{name: r, exactly: {deviceClassName: gpu}}]}}}");
         waiting("1", ", resourceClaims: [{name: gpu, resourceClaimName: c}]");
-        assertThat(refusal()).contains("request r: device class gpu does not exist");
+        assertThat(refusal())
+                .contains(
+                        "request r: device class gpu does not exist. no new claims to deallocate, preemption: 0/2 nodes are available: 2 Preemption is not helpful");
 
         world.put(Resource.DEVICE_CLASSES, "{metadata: {name: gpu}}");
         assertThat(refusal())
