@@ -50,7 +50,8 @@ public final class Sizes {
         switch (value) {
             case String text -> addCharacters(text.length());
             case ByteString bytes -> addCharacters(bytes.size());
-            case JsonList _, JsonMap _, TypedList _, TypedObject _ when !whole -> {}
+            case JsonList _, JsonMap _, TypedObject _ when !whole -> {}
+            case TypedList list when !whole && !list.isSum() -> {}
             case Optional<?> optional when optional.isPresent() -> count(optional.get(), depth + 1);
             case List<?> list -> {
                 addElements(list.size());

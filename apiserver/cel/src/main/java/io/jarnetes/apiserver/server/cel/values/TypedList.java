@@ -1,16 +1,15 @@
 package io.jarnetes.apiserver.server.cel.values;
 
+import java.util.function.IntFunction;
 import io.jarnetes.apiserver.server.cel.types.DeclaredType;
 import io.jarnetes.apiserver.server.cel.types.DeclaredType.Identity;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.RandomAccess;
-import java.util.Set;
 import tools.jackson.databind.node.ArrayNode;
 
 /**
@@ -19,24 +18,41 @@ import tools.jackson.databind.node.ArrayNode;
  */
 public final class TypedList extends AbstractList<Object> implements RandomAccess {
 
-    private final ArrayNode array;
     private final DeclaredType type;
-    private final DeclaredType element;
+    private final int size;
+    private final IntFunction<Object> items;
+    private final boolean sum;
 
     TypedList(ArrayNode array, DeclaredType type) {
-        this.array = array;
+        DeclaredType element = Objects.requireNonNullElse(type.element(), DeclaredType.DYN);
         this.type = type;
-        this.element = Objects.requireNonNullElse(type.element(), DeclaredType.DYN);
+        this.size = array.size();
+        this.items = index -> JsonValues.of(array.get(index), element);
+        this.sum = false;
+    }
+
+    private TypedList(List<Object> joined, DeclaredType type) {
+        this.type = type;
+        this.size = joined.size();
+        this.items = joined::get;
+        this.sum = true;
     }
 
     @Override
     public Object get(int index) {
-        return JsonValues.of(array.get(index), element);
+        return items.apply(index);
     }
 
     @Override
     public int size() {
-        return array.size();
+        return size;
+    }
+
+    /**
+     * Whether an expression has built this list, so that the size of a request doesn't bound it.
+     */
+    boolean isSum() {
+        return sum;
     }
 
     boolean same(List<?> other) {
@@ -68,7 +84,7 @@ public final class TypedList extends AbstractList<Object> implements RandomAcces
     }
 
     /**
-     * This list and another, as {@code +} joins them.
+     * This list and another, as {@code +} joins them. The sum has the type of this list.
      *
      * @throws EvaluationException when there would be too many elements
      */
@@ -81,16 +97,19 @@ public final class TypedList extends AbstractList<Object> implements RandomAcces
         for (int i = 0; i < joined.size(); i++) {
             places.put(key(joined.get(i)), i);
         }
-        Set<Object> added = new HashSet<>();
         for (Object item : other) {
-            Object key = key(item);
-            Integer place = places.get(key);
-            if (place != null) {
-                joined.set(place, item);
-            } else if (added.add(key)) {
+            if (type.identity() == Identity.KEYS) {
+                // As upstream, this keeps items whose key only the other list repeats.
+                Integer place = places.get(key(item));
+                if (place == null) {
+                    joined.add(item);
+                } else {
+                    joined.set(place, item);
+                }
+            } else if (places.putIfAbsent(item, joined.size()) == null) {
                 joined.add(item);
             }
         }
-        return joined;
+        return new TypedList(joined, type);
     }
 }
