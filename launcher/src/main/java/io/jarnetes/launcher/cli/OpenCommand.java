@@ -65,7 +65,9 @@ public final class OpenCommand extends OwnCommand {
             flags.revision("rev", "The revision of etcd to show; without it, the newest.");
     private final Flag<String> prefix =
             flags.string(
-                    "etcd-prefix", "", "The API server's --etcd-prefix; without it, it is found.");
+                    "etcd-prefix",
+                    "",
+                    "The API server's --etcd-prefix; needed if etcd holds several clusters.");
 
     /**
      * What is served.
@@ -114,7 +116,7 @@ public final class OpenCommand extends OwnCommand {
 
     private FrozenKeys keys(StoreReader store) {
         long at = Revisions.require(store, revision.get());
-        String root = prefix.changed() ? "/" + prefix.get() : KeyPrefix.find(store, at);
+        String root = prefix.changed() ? "/" + prefix.get() : KeyPrefix.find(store, at, "");
         return new BackupKeys(store, at, (root + "/").replaceAll("^/+|/+$", "/"));
     }
 

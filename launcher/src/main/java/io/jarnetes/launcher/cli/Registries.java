@@ -22,6 +22,7 @@ public final class Registries implements AutoCloseable {
     private final RegistrySource source;
     private final Flag<String> snapshot;
     private final Flag<String> prefix;
+    private final String key;
     private final Invocation invocation;
 
     private final List<Registry> opened = new ArrayList<>();
@@ -29,14 +30,19 @@ public final class Registries implements AutoCloseable {
     private @Nullable Registry main;
     private @Nullable EtcdAccess running;
 
+    /**
+     * @param key what the command reads, if the user has given it as a key; or else empty
+     */
     public Registries(
             RegistrySource source,
             Flag<String> snapshot,
             Flag<String> prefix,
+            String key,
             Invocation invocation) {
         this.source = source;
         this.snapshot = snapshot;
         this.prefix = prefix;
+        this.key = key;
         this.invocation = invocation;
     }
 
@@ -82,7 +88,7 @@ public final class Registries implements AutoCloseable {
             return ("/" + prefix.get() + "/").replaceAll("/+", "/").replaceFirst("/$", "");
         }
         try {
-            return KeyPrefix.find(store, 0);
+            return KeyPrefix.find(store, 0, key);
         } catch (ReadException e) {
             e.rethrowUnlessDenied();
             // This user may read only some keys.

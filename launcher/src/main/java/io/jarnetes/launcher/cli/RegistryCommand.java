@@ -1,5 +1,9 @@
 package io.jarnetes.launcher.cli;
 
+import io.jarnetes.inspect.values.KeyText;
+import io.jarnetes.inspect.salvage.SalvagedStore;
+import java.util.function.Predicate;
+import java.util.Optional;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.output.Suggestion;
@@ -83,7 +87,9 @@ public final class RegistryCommand extends OwnCommand {
     private final Flag<String> snapshot = RegistrySource.snapshotFlag(flags);
     private final Flag<String> prefix =
             flags.string(
-                    "etcd-prefix", "", "The API server's --etcd-prefix; without it, it is found.");
+                    "etcd-prefix",
+                    "",
+                    "The API server's --etcd-prefix; needed if etcd holds several clusters.");
     private final Flag<String> namespace =
             flags.string("namespace", "", "The namespace of names without one.");
     private final Flag<Long> revision =
@@ -131,7 +137,8 @@ public final class RegistryCommand extends OwnCommand {
         CommandName name = CommandName.of(invocation.env());
         Consumer<String> notes =
                 note -> invocation.err().println("registry: " + Printable.line(name.in(note)));
-        try (Registries stores = new Registries(source, snapshot, prefix, invocation)) {
+        String key = command.equals("changes") ? "" : keyIn(rest);
+        try (Registries stores = new Registries(source, snapshot, prefix, key, invocation)) {
             try {
                 switch (command) {
                     case "ls" -> ls(stores.main(), rest, out);
@@ -148,6 +155,12 @@ public final class RegistryCommand extends OwnCommand {
             stores.warnings().forEach(notes);
             return 0;
         }
+    }
+
+    /** The key or folder of keys that the words begin with; empty if they have a name instead. */
+    private static String keyIn(List<String> words) {
+        boolean isKey = !words.isEmpty() && words.getFirst().startsWith("/");
+        return isKey ? KeyText.parse(words.getFirst()) : "";
     }
 
     private String check(List<String> words) {
@@ -303,17 +316,27 @@ public final class RegistryCommand extends OwnCommand {
                                 .type(type.get())
                                 .filter(named -> Comparison.NOISE.contains(named.name()))
                                 .isPresent();
+        Comparison comparison =
+                new Comparison(from, to, naming.filter(type.get(), namespace.get()), noise);
         Comparison.Result result;
         try (Steps steps = new Steps(invocation)) {
-            result =
-                    new Comparison(from, to, naming.filter(type.get(), namespace.get()), noise)
-                            .run(steps);
+            result = comparison.run(steps);
         }
         out.changes(result);
         if (result.leftOut() > 0) {
             notes.accept(
                     "Leases, Events and heartbeats left out: %d; --all shows them"
                             .formatted(result.leftOut()));
+        }
+        requireRead(from.registry(), comparison::isUncompared);
+        requireRead(to.registry(), comparison::isUncompared);
+    }
+
+    /** Fails a command that has printed what it could, but needed values that can't be read. */
+    private static void requireRead(Registry registry, Predicate<String> needed) {
+        Optional<String> problem = registry.problem(needed);
+        if (problem.isPresent() && !(registry.store() instanceof SalvagedStore)) {
+            throw new UserException("the result is incomplete: " + problem.get());
         }
     }
 
@@ -333,7 +356,10 @@ public final class RegistryCommand extends OwnCommand {
         String key = registry.key(object, namespace.get(), revision.get());
         switch (command) {
             case "get" -> get(registry, key, out);
-            case "history" -> out.history(KeyHistory.of(registry, key));
+            case "history" -> {
+                out.history(KeyHistory.of(registry, key));
+                requireRead(registry, key::equals);
+            }
             default -> diff(registry, key, words.subList(apart ? 2 : 1, words.size()), out);
         }
     }

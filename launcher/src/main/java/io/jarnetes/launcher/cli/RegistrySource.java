@@ -90,7 +90,8 @@ public final class RegistrySource {
                         "salvage",
                         false,
                         "Read what is intact in a damaged backup, and look for compacted values in its"
-                                + " free pages and WAL. Doubtful values are marked.");
+                                + " free pages and WAL. Doubtful values are marked, and those that can't"
+                                + " be decoded fail no list.");
     }
 
     /** Opens a backup. With {@code --salvage}, it reports the result on standard error. */

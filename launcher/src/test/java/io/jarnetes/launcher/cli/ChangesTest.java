@@ -106,10 +106,12 @@ class ChangesTest extends WithEtcd {
     }
 
     @Test
-    void whatCannotBeDecryptedIsCounted() throws Exception {
-        assertThat(registry("changes", before, after))
+    void whatCannotBeDecryptedFailsTheComparison() throws Exception {
+        assertThatThrownBy(() -> registry("changes", before, after))
+                .hasMessageContainingAll(MAPS + "edited", "the result is incomplete", "rotated is");
+        assertThat(registry("changes --salvage", before, after))
                 .containsPattern("unreadable +" + MAPS + "rotated")
-                .contains(MAPS + "edited", "warning: keys that can't be read: 2;");
+                .contains("warning: keys that can't be read: 2;");
         assertThatThrownBy(() -> registry("export ns/shop --secrets", "--snapshot", after))
                 .hasMessageContainingAll("the export is incomplete", "/secrets/shop/db");
     }

@@ -168,11 +168,10 @@ class RegistryCommandTest extends WithEtcd {
     }
 
     @Test
-    void historyGoesOnWithoutTheKey() throws Exception {
-        assertThat(table("history secret/token").subList(1, 3))
-                .satisfiesExactly(
-                        row -> assertThat(row).isEqualTo("8 created"),
-                        note -> assertThat(note).contains("can't be read: 1;", "key \"key1\""));
+    void aHistoryWithoutTheKeyIsIncomplete() {
+        assertThatThrownBy(() -> registry("history secret/token"))
+                .hasMessageContainingAll(
+                        "(the value can't be read)", "the result is incomplete", "key \"key1\"");
     }
 
     @ParameterizedTest

@@ -1,30 +1,32 @@
 package io.jarnetes.inspect.backup;
 
+import java.util.Comparator;
+import java.util.Optional;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
 import io.jarnetes.inspect.InspectException;
 import io.jarnetes.inspect.values.Prefixes;
-import io.jarnetes.text.GoQuote;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Chooses the {@code --etcd-prefix} of the API server that wrote a store. */
 public final class KeyPrefix {
     private KeyPrefix() {}
 
     /**
+     * @param key chooses the cluster that it lies in; may be empty
      * @return without the last slash; {@code /registry} if the store has no keys of Kubernetes
-     * @throws InspectException if it has several clusters, and none under a usual prefix
+     * @throws InspectException if it has several clusters, and the key is in none of them
      */
-    public static String find(StoreReader store, long revision) {
+    public static String find(StoreReader store, long revision, String key) {
         List<String> found = Prefixes.find(store, revision);
-        if (found.size() > 1) {
+        Optional<String> named =
+                found.stream()
+                        .filter(prefix -> !key.isEmpty() && (key + "/").startsWith(prefix + "/"))
+                        .max(Comparator.comparingInt(String::length));
+        if (named.isEmpty() && found.size() > 1) {
             throw new InspectException(
                     "this etcd holds several clusters; choose one with --etcd-prefix: "
-                            + found.stream()
-                                    .limit(10)
-                                    .map(GoQuote::ofBytes)
-                                    .collect(Collectors.joining(", ")));
+                            + Prefixes.text(found));
         }
-        return found.getFirst();
+        return named.orElse(found.getFirst());
     }
 }

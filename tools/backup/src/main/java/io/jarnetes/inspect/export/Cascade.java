@@ -194,10 +194,11 @@ final class Cascade {
                                         : "if these went with their owner, export them too",
                                 item));
         unreadable.stream()
-                .filter(wanted)
+                .filter(item -> isNew(item) && chosen.isWanted(item))
                 .forEach(item ->
-                        notes.name(
-                                "left out, because they can't be read; they may belong to a deleted owner",
-                                item));
+                        notes.fail(
+                                item,
+                                "%s may belong to a deleted owner, but can't be read; `jarnetes registry get` says why"
+                                        .formatted(item.name())));
     }
 }

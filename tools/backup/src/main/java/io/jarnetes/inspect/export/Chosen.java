@@ -24,6 +24,7 @@ final class Chosen {
     private final Map<String, Item> seen = new TreeMap<>();
     private final Set<String> namespacesWithPods = new HashSet<>();
     private final Map<String, Item> items = new TreeMap<>();
+    private String namedKey = "";
 
     Chosen(Lookup lookup, Request request, Notes notes) {
         this.lookup = lookup;
@@ -38,6 +39,11 @@ final class Chosen {
                                 .type(type)
                                 .map(RegistryNames.Type::name)
                                 .orElse("");
+    }
+
+    /** Records the object that the user has named. */
+    void name(Item item) {
+        namedKey = item.key();
     }
 
     Map<String, Item> items() {
@@ -108,6 +114,10 @@ final class Chosen {
         return GENERATED.equals(reason) || LOST.equals(reason);
     }
 
+    boolean isWanted(Item item) {
+        return reasonToLeaveOut(item) == null;
+    }
+
     private boolean isUnwantedSecret(Item item) {
         return item.is("secrets") && !request.secrets() && !item.is(namedType);
     }
@@ -138,6 +148,9 @@ final class Chosen {
         }
         if (item.runsOnce() && isCreatedLater(item)) {
             return "left out, because they began after that revision and would run again";
+        }
+        if (!item.key().equals(namedKey) && Finished.isKnown(item, object, lookup)) {
+            return "left out unless you export each by name, because they had finished and would run again";
         }
         if (request.revision() == 0 && item.is(Item.VOLUMES) && Volumes.isErased(item, lookup)) {
             return "left out, because their storage was deleted with them";

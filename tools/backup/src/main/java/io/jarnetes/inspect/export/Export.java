@@ -242,7 +242,7 @@ public final class Export {
                     stored.objectNode().set("storedVersions", stored.at("/status/storedVersions"));
         } else if (ResourceTable.builtIn().find(GroupVersionKind.of(stored)).isEmpty()) {
             notes.name("not every cluster serves " + Ref.text(stored, "/apiVersion"), item);
-        } else if (hasFinished(stored)) {
+        } else if (Finished.isKnown(item, stored, lookup)) {
             notes.name("had finished, and will run again", item);
         }
         if (Registry.isTerminating(stored)) {
@@ -300,12 +300,5 @@ public final class Export {
                     .ifPresent(type -> type.serve(object));
         }
         return object;
-    }
-
-    private static boolean hasFinished(ObjectNode object) {
-        return Ref.text(object, "/status/phase").matches("Succeeded|Failed")
-                || object.at("/status/conditions")
-                        .valueStream()
-                        .anyMatch(each -> Ref.text(each, "/type").matches("Complete|Failed"));
     }
 }

@@ -1,5 +1,6 @@
 package io.jarnetes.inspect.export;
 
+import io.jarnetes.inspect.values.Prefixes;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues.Content;
 import io.jarnetes.etcd.ctl.reader.Pair;
 import io.jarnetes.etcd.ctl.reader.ReadException;
@@ -28,6 +29,8 @@ final class Lookup {
     /** The history that was read last, because callers walk through it write by write. */
     private final List<Pair> history = new ArrayList<>();
 
+    private @Nullable List<String> innerRoots;
+
     Lookup(Registry registry) {
         this.registry = registry;
     }
@@ -47,7 +50,26 @@ final class Lookup {
     }
 
     boolean isOfCluster(String key) {
-        return key.startsWith(registry.names().root()) || isOpenShift(key);
+        return (key.startsWith(registry.names().root()) || isOpenShift(key))
+                && innerRoots().stream().noneMatch(key::startsWith);
+    }
+
+    /** The prefixes of other clusters that lie inside the prefix of this one. */
+    private List<String> innerRoots() {
+        if (innerRoots == null) {
+            String root = registry.names().root();
+            try {
+                innerRoots =
+                        Prefixes.find(registry.store(), 0).stream()
+                                .filter(prefix -> prefix.startsWith(root))
+                                .map(prefix -> prefix + "/")
+                                .toList();
+            } catch (ReadException e) {
+                e.rethrowUnlessDenied();
+                innerRoots = List.of();
+            }
+        }
+        return innerRoots;
     }
 
     boolean isSalvaged() {

@@ -58,6 +58,7 @@ final class Selection {
     }
 
     private void object(Item named) {
+        chosen.name(named);
         if (request.deletedSince() > 0) {
             deleted.offerSince(
                     item -> item.key().equals(named.key()) || isInside(named, item),

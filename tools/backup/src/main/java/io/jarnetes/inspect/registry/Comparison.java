@@ -43,6 +43,7 @@ public final class Comparison {
     private final Map<String, Long> deletions = new HashMap<>();
 
     private final List<Change> changes = new ArrayList<>();
+    private final Set<String> uncompared = new HashSet<>();
     private int leftOut;
 
     public record Side(Registry registry, long revision) {
@@ -110,6 +111,11 @@ public final class Comparison {
         }
         changes.sort(Comparator.comparingLong(Change::revision).thenComparing(Change::key));
         return new Result(from.revision(), to.revision(), changes, leftOut);
+    }
+
+    /** Whether {@link #run} found that the key's bytes differ, but couldn't read its values. */
+    public boolean isUncompared(String key) {
+        return uncompared.contains(key);
     }
 
     /**
@@ -202,6 +208,7 @@ public final class Comparison {
         Content old = from.registry().readable(before);
         Content now = to.registry().readable(after);
         if (old == null || now == null) {
+            uncompared.add(after.key());
             add(after.revision(), "", "unreadable", after.key(), "the stored bytes differ");
             return;
         }

@@ -46,6 +46,8 @@ public final class KeyHistory {
                                 store instanceof SalvagedStore
                                         ? "(earlier revisions are lost)"
                                         : "(earlier revisions are compacted)";
+                    } else if (now == null && !pair.deleted() && registry.readable(pair) == null) {
+                        changed = "(the value can't be read)";
                     } else if (pair.version() > 1
                             && marks != null
                             && (before == null || marks.mayBeOutdated())) {

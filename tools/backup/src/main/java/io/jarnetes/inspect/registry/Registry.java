@@ -1,5 +1,9 @@
 package io.jarnetes.inspect.registry;
 
+import java.util.Optional;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+import java.util.Map;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues.Content;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
@@ -19,10 +23,8 @@ import io.jarnetes.inspect.values.RegistryNames.Place;
 import io.jarnetes.inspect.values.Value;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
@@ -44,9 +46,8 @@ public final class Registry {
     private final RegistryNames names;
     private final Deletions deletions = new Deletions(this);
 
-    private final Set<String> unreadable = new HashSet<>();
+    private final SequencedMap<String, String> unreadable = new LinkedHashMap<>();
     private final SortedSet<String> partial = new TreeSet<>();
-    private String firstProblem = "";
     private long newest;
     private long oldest;
 
@@ -201,10 +202,15 @@ public final class Registry {
     }
 
     public void unreadable(String key, String problem) {
-        if (unreadable.isEmpty()) {
-            firstProblem = problem;
-        }
-        unreadable.add(key);
+        unreadable.putIfAbsent(key, problem);
+    }
+
+    /** Why the first of the accepted keys that {@link #readable} failed on can't be read. */
+    public Optional<String> problem(Predicate<String> keys) {
+        return unreadable.entrySet().stream()
+                .filter(each -> keys.test(each.getKey()))
+                .map(Map.Entry::getValue)
+                .findFirst();
     }
 
     public List<String> warnings() {
@@ -212,7 +218,7 @@ public final class Registry {
         if (!unreadable.isEmpty()) {
             warnings.add(
                     "warning: keys that can't be read: %d; %s"
-                            .formatted(unreadable.size(), firstProblem));
+                            .formatted(unreadable.size(), unreadable.firstEntry().getValue()));
         }
         if (!partial.isEmpty()) {
             warnings.add(

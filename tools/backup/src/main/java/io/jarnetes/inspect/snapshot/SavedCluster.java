@@ -1,5 +1,6 @@
 package io.jarnetes.inspect.snapshot;
 
+import io.jarnetes.inspect.values.Prefixes;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.base.Failure;
 import io.jarnetes.base.Invocation;
@@ -89,6 +90,10 @@ public final class SavedCluster implements InitialData {
 
     @Override
     public Optional<String> fill(Path dir) {
+        List<String> clusters = Prefixes.find(backup.store(), 0);
+        if (clusters.size() > 1 && !namesPrefix(Remembered.read(dir).lastStart())) {
+            throw chooseCluster("holds several clusters", clusters);
+        }
         EncryptionKeys keys = new EncryptionKeys(dir, Remembered.read(dir));
         Path needed = keys(keys, null, "--kube-apiserver-arg encryption-provider-config=FILE");
         requireUsable(keys, needed, "leave that flag out");
@@ -195,12 +200,40 @@ public final class SavedCluster implements InitialData {
         return backup.store().position().revision();
     }
 
+    private static boolean namesPrefix(UpOptions options) {
+        return new ExtraArgs(options.components(), "kube-apiserver").has("etcd-prefix");
+    }
+
+    private List<String> otherClusters(String prefix) {
+        return Prefixes.find(backup.store(), 0).stream()
+                .filter(each -> !each.equals(prefix))
+                .filter(each -> backup.store().get(each + "/namespaces/default", 0) != null)
+                .toList();
+    }
+
+    private UserException chooseCluster(String problem, List<String> prefixes) {
+        return new UserException(
+                "%s %s; start a new cluster from it with --kube-apiserver-arg=etcd-prefix=PREFIX, and choose from %s"
+                        .formatted(source, problem, Prefixes.text(prefixes)));
+    }
+
     private void requireFits(UpOptions options) {
         String prefix = ExtraArgs.etcdPrefix(options.components());
+        List<String> others = otherClusters(prefix);
         if (backup.store().get(prefix + "/namespaces/default", 0) == null) {
+            if (!others.isEmpty()) {
+                throw chooseCluster("has no Kubernetes cluster under " + prefix, others);
+            }
             throw new UserException(
                     "%s has no Kubernetes cluster under %s; `jarnetes etcdutl snapshot restore` restores any etcd"
                             .formatted(source, prefix));
+        }
+        if (!others.isEmpty()) {
+            invocation
+                    .err()
+                    .printf(
+                            "%s also has clusters under %s; their keys are restored, but only %s is served%n",
+                            source, Prefixes.text(others), prefix);
         }
         // Pods that were only simulated would begin to run, or real ones would vanish.
         if (settings != null && settings.workers() != options.workers().enabled()) {

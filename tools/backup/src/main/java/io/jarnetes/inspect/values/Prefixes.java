@@ -1,13 +1,23 @@
 package io.jarnetes.inspect.values;
 
+import io.jarnetes.apiserver.server.storage.codec.StoredValues;
+import io.jarnetes.etcd.ctl.reader.Pair;
+import io.jarnetes.etcd.ctl.reader.ReadException;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.text.GoQuote;
+import java.util.Comparator;
 import java.util.List;
-import java.util.SortedSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Finds the {@code --etcd-prefix} of the API servers that wrote a store. */
 public final class Prefixes {
     private static final List<String> USUAL = List.of("/registry", "/kubernetes.io");
+    private static final int SHOWN = 10;
 
     /** Every API server creates these, and they can't be deleted. */
     private static final List<String> LANDMARKS =
@@ -16,33 +26,70 @@ public final class Prefixes {
     private Prefixes() {}
 
     /**
-     * @return without their last slash; only a usual one if the store has it, and {@code /registry}
-     *     if it has no keys of Kubernetes
+     * @return one for each cluster, without its last slash, and the usual ones first; {@code
+     *     /registry} if the store has no keys of Kubernetes
      */
     public static List<String> find(StoreReader store, long revision) {
-        for (String prefix : USUAL) {
-            if (LANDMARKS.stream().anyMatch(key -> store.get(prefix + key, revision) != null)) {
-                return List.of(prefix);
-            }
+        Map<String, Integer> landmarks = new TreeMap<>();
+        Set<String> usual = new TreeSet<>();
+        try {
+            store.names(
+                    revision,
+                    key -> {
+                        for (String end : LANDMARKS) {
+                            if (key.endsWith(end)) {
+                                String prefix = key.substring(0, key.length() - end.length());
+                                landmarks.merge(prefix, 1, Integer::sum);
+                            }
+                        }
+                        for (String prefix : USUAL) {
+                            if (key.startsWith(prefix) && key.startsWith("/", prefix.length())) {
+                                usual.add(prefix);
+                            }
+                        }
+                    });
+        } catch (ReadException e) {
+            e.rethrowUnlessDenied();
+            return List.of(readable(store, revision));
         }
-        SortedSet<String> found = new TreeSet<>();
-        store.keys(
-                "",
-                revision,
-                pair -> {
-                    String key = pair.key();
-                    USUAL.stream().filter(usual -> key.startsWith(usual + "/")).forEach(found::add);
-                    LANDMARKS.stream()
-                            .filter(key::endsWith)
-                            .forEach(end ->
-                                    found.add(key.substring(0, key.length() - end.length())));
-                });
+        Set<String> found = new TreeSet<>(landmarks.keySet());
+        if (USUAL.stream().noneMatch(found::contains)) {
+            // Damage may have taken the landmarks.
+            found.addAll(usual);
+        }
         // An object named "default" in a namespace named "namespaces" looks like a landmark.
-        List<String> outermost =
+        List<String> clusters =
                 found.stream()
                         .filter(one ->
-                                found.stream().noneMatch(outer -> one.startsWith(outer + "/")))
+                                found.stream().noneMatch(outer -> one.startsWith(outer + "/"))
+                                        || landmarks.getOrDefault(one, 0) != 1
+                                        || hasNamespace(store, revision, one))
+                        .sorted(Comparator.comparing(one -> !USUAL.contains(one)))
                         .toList();
-        return outermost.isEmpty() ? USUAL.subList(0, 1) : outermost;
+        return clusters.isEmpty() ? USUAL.subList(0, 1) : clusters;
+    }
+
+    /** For a user who may read only some keys. */
+    private static String readable(StoreReader store, long revision) {
+        return USUAL.stream()
+                .filter(prefix ->
+                        LANDMARKS.stream()
+                                .anyMatch(key -> store.get(prefix + key, revision) != null))
+                .findFirst()
+                .orElse(USUAL.getFirst());
+    }
+
+    private static boolean hasNamespace(StoreReader store, long revision, String prefix) {
+        Pair pair = store.get(prefix + LANDMARKS.getFirst(), revision);
+        ObjectNode object = pair == null ? null : Value.of(pair, StoredValues.inClear()).object();
+        return object != null && Ref.text(object, "/kind").equals("Namespace");
+    }
+
+    /** The prefixes as a user would type them, for a message. */
+    public static String text(List<String> prefixes) {
+        return prefixes.stream()
+                .limit(SHOWN)
+                .map(prefix -> GoQuote.ofBytes(prefix.isEmpty() ? "/" : prefix))
+                .collect(Collectors.joining(", "));
     }
 }

@@ -48,7 +48,7 @@ class BackupTest extends BackupFixture {
     @Test
     void thePrefixIsFoundAndRevisionsAreChecked() throws IOException {
         try (Backup backup = Backup.open(file(snapshot()), null, invocation)) {
-            assertThat(KeyPrefix.find(backup.store(), 0)).isEqualTo("/kubernetes.io");
+            assertThat(KeyPrefix.find(backup.store(), 0, "")).isEqualTo("/kubernetes.io");
             assertThat(Revisions.require(backup.store(), 0)).isEqualTo(4);
             assertThat(Revisions.require(backup.store(), 3)).isEqualTo(3);
             assertThatThrownBy(() -> Revisions.require(backup.store(), 2))

@@ -21,6 +21,7 @@ public final class Search {
     private final Mirror mirror;
     private RegistryNames names = new RegistryNames("/registry", List::of);
     private List<Object> readAt = List.of();
+    private boolean severalClusters;
 
     public Search(StoreReader store, StoredValues values, Mirror mirror) {
         this.store = store;
@@ -32,15 +33,17 @@ public final class Search {
         State state = mirror.state();
         if (!state.status().equals(Mirror.UNREACHABLE) && !readAt.equals(version(state))) {
             try {
-                String prefix = Prefixes.find(store, 0).getFirst();
-                names = new Registry(store, values, prefix).presentNames();
+                List<String> prefixes = Prefixes.find(store, 0);
+                severalClusters = prefixes.size() > 1;
+                names = new Registry(store, values, prefixes.getFirst()).presentNames();
                 readAt = version(state);
             } catch (ReadException e) {
                 // The tree works while etcd is away, so it goes on with the names that it has.
             }
         }
-        // In an etcd without Kubernetes, "service" and "job" are ordinary words.
-        boolean plain = folder(names.root(), state).isEmpty();
+        // In an etcd without Kubernetes, "service" and "job" are ordinary words. With several
+        // clusters, they would find the objects of only one.
+        boolean plain = severalClusters || folder(names.root(), state).isEmpty();
         return words.stream().map(word -> plain ? Term.text(word) : Term.of(word, names)).toList();
     }
 

@@ -1,5 +1,7 @@
 package io.jarnetes.apiserver.server.readonly;
 
+import java.util.ArrayList;
+import java.util.List;
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.schema.GroupVersion;
 import io.jarnetes.apiserver.schema.GroupVersionKind;
@@ -13,7 +15,6 @@ import io.jarnetes.apiserver.schema.defaults.Defaults;
 import io.jarnetes.apiserver.server.customresources.FrozenDefinitions;
 import io.jarnetes.apiserver.server.readonly.FrozenKeys.Entry;
 import io.jarnetes.apiserver.server.readonly.FrozenStore.Shown;
-import io.jarnetes.apiserver.server.registry.ListOptions;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.RegistryTable;
 import io.jarnetes.apiserver.server.registry.RequestContext;
@@ -58,18 +59,27 @@ final class FrozenResources implements ServedResources, ServedResources.Snapshot
         this.found = found;
         builtIn = builtIn();
         builtIn.all().stream().filter(each -> each.allows("list")).forEach(this::register);
-        Store definitions = registry.store("apiextensions.k8s.io", "customresourcedefinitions");
         Problems problems = new Problems();
         customs =
                 new FrozenDefinitions(
                         builtIn,
                         schema,
                         codec,
-                        definitions.list(RequestContext.internal(""), ListOptions.ALL).items(),
+                        definitions(problems),
                         (crd, _) ->
                                 problems.leftOut(
                                         "custom resources", crd.key(), "the CRD is invalid"));
         found.accept(problems, false);
+    }
+
+    /** A CRD that can't be read hides only its own resource, whose requests then fail. */
+    private List<StoredObject> definitions(Problems problems) {
+        List<StoredObject> definitions = new ArrayList<>();
+        builtIn.all().stream()
+                .filter(each -> each.plural().equals("customresourcedefinitions"))
+                .findFirst()
+                .ifPresent(crds -> store(crds).each(problems, definitions::add));
+        return definitions;
     }
 
     /** The usual versions, and those that are off by default but have objects here. */

@@ -1,5 +1,9 @@
 package io.jarnetes.apiserver.server.readonly;
 
+import io.jarnetes.kubemodel.syntax.SelectorException;
+import org.jspecify.annotations.Nullable;
+import io.jarnetes.apiserver.server.registry.selectors.FieldSelector;
+import java.util.Optional;
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.readonly.FrozenKeys.Entry;
@@ -23,7 +27,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**
- * Reads the objects of one resource. Those that can't be decoded are left out, with a warning.
+ * Reads the objects of one resource. As in an API server, one that can't be decoded fails each list
+ * and watch that it might belong to. Only salvaged keys are listed without it.
  *
  * @param prefix of its keys, with a slash at its end
  * @param found receives the problems of each read, and whether the client has now seen all pages
@@ -87,14 +92,32 @@ record FrozenStore(
                             .formatted(keys.revision()));
         }
         Page page = new Page(scope(context), Selectors.filter(fields, options), query.limit());
-        keys.entries(page.scope, page.scope + start, page::take);
-        found.accept(page.problems, page.next.isEmpty());
+        String name = onlyName(options);
+        keys.entries(
+                page.scope,
+                page.scope + start,
+                entry -> (name != null && !entry.key().endsWith("/" + name)) || page.take(entry));
+        Optional<String> missing = page.problems.firstLeftOut().filter(_ -> !keys.salvaged());
+        found.accept(page.problems, page.next.isEmpty() || missing.isPresent());
+        if (missing.isPresent()) {
+            throw ApiException.internalError(
+                    missing.get() + "; to list the other objects, open a backup with --salvage");
+        }
         page.problems.takeNew().forEach(context.warnings());
         if (keys.salvaged()) {
             context.warnings().accept("this data is salvaged, so objects may be missing");
             page.marked.takeNew().forEach(context.warnings());
         }
         return page.listing();
+    }
+
+    /** The name that the selector demands. No other key can then matter to the list. */
+    private static @Nullable String onlyName(ListOptions options) {
+        try {
+            return FieldSelector.parse(options.fieldSelector()).exactly("metadata.name");
+        } catch (SelectorException e) {
+            throw ApiException.badRequest(String.valueOf(e.getMessage()));
+        }
     }
 
     private static ContinueToken token(String text) {

@@ -1,5 +1,7 @@
 package io.jarnetes.apiserver.server.readonly;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,11 +20,21 @@ final class Problems {
 
     private final Map<String, Integer> reported = new HashMap<>();
 
+    private @Nullable String firstLeftOut;
+
     /**
      * @param cause follows a colon, and has no control characters
      */
-    void leftOut(String resource, String key, String cause) {
+    synchronized void leftOut(String resource, String key, String cause) {
+        if (firstLeftOut == null) {
+            firstLeftOut = GoQuote.of(key) + " can't be shown: " + cause;
+        }
         add(resource + " can't be shown: " + cause, key);
+    }
+
+    /** The first key that was left out, with its cause. */
+    synchronized Optional<String> firstLeftOut() {
+        return Optional.ofNullable(firstLeftOut);
     }
 
     void incomplete(String resource, String key) {

@@ -29,6 +29,8 @@ final class FrozenApi implements FrozenKeys, AutoCloseable {
     final List<String> warnings = new CopyOnWriteArrayList<>();
     final ServedClient client;
 
+    boolean salvaged;
+
     private final TreeMap<String, Entry> entries = new TreeMap<>();
     private final ReadOnlyServer server;
 
@@ -85,6 +87,11 @@ final class FrozenApi implements FrozenKeys, AutoCloseable {
     @Override
     public long revision() {
         return REVISION;
+    }
+
+    @Override
+    public boolean salvaged() {
+        return salvaged;
     }
 
     @Override

@@ -150,7 +150,7 @@ class ReadOnlyServerTest {
     }
 
     @Test
-    void whatCanNotBeDecryptedIsCountedAndHidesNothing(@TempDir Path dir) throws Exception {
+    void whatCanNotBeDecryptedFailsAListUnlessItIsSalvaged(@TempDir Path dir) throws Exception {
         for (String name : List.of("right", "wrong", "missing")) {
             try (Encryption keys = Encryption.read(keys(dir, name, name + ":" + name))) {
                 for (String secret : List.of(name + "-1", name + "-2")) {
@@ -170,6 +170,19 @@ class ReadOnlyServerTest {
                         StoredValues.decryptedBy(
                                 keys(dir, "given", "right:right", "wrong:another")));
 
+        for (String query : List.of("", "?limit=2", "?labelSelector=is%3Dright-1")) {
+            Reply refused = api.read("/api/v1/secrets" + query);
+            assertThat(refused.status()).isEqualTo(500);
+            assertThat(refused.body()).contains("secrets/n/junk", "damaged", "--salvage");
+        }
+        assertThat(api.read("/api/v1/secrets?watch=true&timeoutSeconds=1").body())
+                .contains("--salvage")
+                .doesNotContain("ADDED");
+        assertThat(names(api.read("/api/v1/secrets?fieldSelector=metadata.name%3Dright-1")))
+                .containsExactly("right-1");
+        assertThat(api.read("/api/v1/namespaces/other/secrets").status()).isEqualTo(200);
+
+        api.salvaged = true;
         Reply list = api.read("/api/v1/secrets?limit=2");
         assertThat(names(list)).containsExactly("right-1", "right-2");
         assertThat(list.headers().get("warning")).contains("KMS");
@@ -194,6 +207,25 @@ class ReadOnlyServerTest {
                                         .doesNotContain("hunter2"));
         assertThat(api.read("/api/v1/namespaces/n/secrets/wrong-1").body())
                 .contains("the wrong key");
+    }
+
+    @Test
+    void aDamagedRoleOrCrdFailsOnlyTheAnswersThatNeedIt() throws Exception {
+        api.put("clusterroles/junk", "{")
+                .put("apiextensions.k8s.io/customresourcedefinitions/widgets.example.com", "{")
+                .serve();
+
+        assertThat(api.read(MAPS).status()).isEqualTo(200);
+        assertThat(api.read("/apis/example.com/v1/widgets").status()).isEqualTo(404);
+        assertThat(api.read("/apis/apiextensions.k8s.io/v1/customresourcedefinitions").status())
+                .isEqualTo(500);
+        Reply review =
+                api.call(
+                        "POST",
+                        "/apis/authorization.k8s.io/v1/subjectaccessreviews",
+                        "{'spec':{'user':'ann','resourceAttributes':{'verb':'get','resource':'pods'}}}");
+        assertThat(review.status()).isEqualTo(500);
+        assertThat(review.body()).contains("clusterroles/junk");
     }
 
     /**

@@ -230,7 +230,7 @@ class OpenComparisonTest {
         Tools.Result result =
                 Tools.of(Map.of("TMPDIR", temporary.toString()))
                         .run(
-                                "cd %s && tar czf backup.tgz --format=pax backup.db && %s backup.tgz -- sh -c 'kubectl -n shop get po,secret -o name; exit 7' 2> errors"
+                                "cd %s && tar czf backup.tgz --format=pax backup.db && %s backup.tgz -- sh -c 'kubectl -n shop get po -o name; kubectl get secret -A || exit 7' 2> errors"
                                         .formatted(dir, open));
         assertThat(result).isEqualTo(new Tools.Result("pod/web\n", 7));
         assertThat(dir.resolve("errors"))
