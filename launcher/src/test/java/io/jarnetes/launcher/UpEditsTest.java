@@ -1,5 +1,6 @@
 package io.jarnetes.launcher;
 
+import static java.util.Map.entry;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.base.Program;
 import io.jarnetes.cluster.manifests.ManifestReview;
 import io.jarnetes.cluster.manifests.Manifests;
-import io.jarnetes.cluster.manifests.RealNode;
 import io.jarnetes.cluster.network.ApiProbe;
 import io.jarnetes.cluster.observe.Observer;
 import io.jarnetes.cluster.up.ClusterSetup;
@@ -61,6 +61,31 @@ class UpEditsTest {
 
     /** What a program logs when it runs, but can't work. Without this, it may only be starting. */
     private static final Pattern STUCK = Pattern.compile("Waiting for etcd|leases.* is forbidden");
+
+    /**
+     * The edits that only a container would fail on, each with a part of our reason to refuse it.
+     */
+    private static final Map<String, String> REFUSED =
+            Map.ofEntries(
+                    entry("liveness-probe-on-a-wrong-port", "the livenessProbe has a port"),
+                    entry("readiness-probe-on-a-wrong-port", "the readinessProbe has a port"),
+                    entry("corrected-beside-a-backup", "yaml~ has another version"),
+                    entry("kubeconfig-outside-the-volumes", "at the path of --kubeconfig"),
+                    entry("volume-without-a-mount", "at the path of --kubeconfig"),
+                    entry("file-with-the-type-of-a-folder", "the volume mine"),
+                    entry("folder-with-the-type-of-a-file", "the volume mine"),
+                    entry("missing-file", "the volume mine"),
+                    entry("file-to-create-in-a-missing-folder", "the volume mine"),
+                    entry("wrong-image", "no such image"),
+                    entry("no-host-network", "set hostNetwork"),
+                    entry("request-above-the-node", "enough resource: cpu"),
+                    entry("selector-of-another-node", "affinity/selector"),
+                    entry("not-root", "remove runAsUser"),
+                    entry("audit-policy-outside-the-volumes", "at the path of --audit-policy-file"),
+                    entry("audit-log-in-a-read-only-volume", "--audit-log-path is in a read-only"),
+                    entry("peer-ca-of-kubernetes", "at the path of --peer-trusted-ca-file"),
+                    entry("read-only-data", "--data-dir is in a read-only"),
+                    entry("restored-flag-only", "at the path of --data-dir"));
 
     private final Queue<String> notices = new ConcurrentLinkedQueue<>();
 
@@ -181,7 +206,7 @@ class UpEditsTest {
             Eventually.until(
                     edit.name(),
                     () -> {
-                        assertThat(answer(edit, since, logged)).isEqualTo(edit.up());
+                        assertThat(answer(edit, since, logged)).isEqualTo(expected(edit));
                         return true;
                     });
             if (!edit.equals(undo)) {
@@ -194,26 +219,34 @@ class UpEditsTest {
         List<String> components = cluster.components().stream().map(ComponentStatus::name).toList();
         List<String> warnings =
                 new ManifestReview(manifests)
-                        .warnings(manifests.files(), components, true).stream()
+                        .warnings(manifests.files(), components).stream()
                                 .filter(text ->
                                         files.stream()
                                                 .anyMatch(name ->
                                                         text.startsWith("manifests/" + name + ":")))
                                 .toList();
         assertThat(notices).as(edit.name()).containsAll(warnings);
-        if (edit.warns().isEmpty()) {
+        String reason = status(edit).map(ComponentStatus::lastReason).orElse("");
+        if (REFUSED.containsKey(edit.name())) {
+            assertThat(edit.kubelet()).as(edit.name()).isNotEqualTo("works ready");
+            assertThat(reason).as(edit.name()).contains(REFUSED.get(edit.name()));
+            assertThat(warnings).as(edit.name()).isEmpty();
+        } else if (edit.warns().isEmpty()) {
             assertThat(warnings).as(edit.name()).isEmpty();
             assertThat(edit.up()).as("%s needs a warning", edit.name()).isEqualTo(edit.kubelet());
         } else {
-            assertThat(warnings + status(edit).map(ComponentStatus::lastReason).orElse(""))
-                    .as(edit.name())
-                    .contains(edit.warns());
+            assertThat(warnings + reason).as(edit.name()).contains(edit.warns());
         }
-        boolean refused = !new RealNode(manifests).faults(List.of(component(edit))).isEmpty();
-        assertThat(refused).as("challenges refuse %s", edit.name()).isEqualTo(edit.unfair());
-        assertThat(refused && edit.kubelet().equals("works ready"))
-                .as("%s is refused, but works under a kubelet", edit.name())
+        assertThat(expected(edit).equals("works ready") && !edit.kubelet().equals("works ready"))
+                .as("%s works, but not under a kubelet", edit.name())
                 .isFalse();
+    }
+
+    private static String expected(Edit edit) {
+        if (!REFUSED.containsKey(edit.name())) {
+            return edit.up();
+        }
+        return EditTable.SERVERS.contains(edit.pod()) ? "fails hidden" : "fails unready";
     }
 
     private static String component(Edit edit) {

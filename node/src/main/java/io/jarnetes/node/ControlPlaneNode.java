@@ -1,5 +1,6 @@
 package io.jarnetes.node;
 
+import io.jarnetes.kubemodel.objects.Node;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.log.KlogLog;
@@ -79,6 +80,17 @@ public final class ControlPlaneNode implements Program {
 
     Source source() {
         return source;
+    }
+
+    /** Why this node, as it registers, wouldn't admit a manifest's Pod; empty if it would. */
+    public static Optional<String> rejection(ObjectNode manifest) {
+        ObjectNode node = NodeObject.registration(NAME, false);
+        node.withObject("/metadata/labels").put(ROLE, "");
+        node.putObject("status").set("allocatable", NodeObject.allocatable());
+        Pod pod = new Pod(KubeObject.of(manifest));
+        return Rejection.ofSpec(pod)
+                .or(() -> Rejection.of(pod, List.of(), new Node(KubeObject.of(node))))
+                .map(Rejection::message);
     }
 
     KubeObject register(ObjectNode node, Log log) {

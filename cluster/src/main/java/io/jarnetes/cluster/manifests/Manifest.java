@@ -223,7 +223,8 @@ public record Manifest(Path file, String text, ObjectNode pod, String error) {
     }
 
     public static boolean namesFile(String word) {
-        return word.matches("-[\\w-]*(file|dir|path|config|certificate|key|authority)=(?!-$).+");
+        return word.matches("-[\\w-]*(file|dir|path|config|certificate|key|authority)=(?!-$).+")
+                && !nameOf(word).equals("runtime-config");
     }
 
     /**

@@ -21,12 +21,13 @@ import tools.jackson.databind.JsonNode;
  */
 public record ManifestReview(Manifests manifests) {
 
-    /** The fields that have an effect here, or that {@link Mounts} checks. */
+    /** The fields that have an effect here, or that {@link RealNode} checks in full. */
     private static final Pattern EFFECTIVE =
             Pattern.compile(
                     "metadata\\.(name|labels|annotations|creationTimestamp)|status"
-                            + "|spec\\.containers\\[0]\\.(name|command|args|volumeMounts\\[\\d+]\\.(name|mountPath|subPath|readOnly))"
-                            + "|spec\\.volumes\\[\\d+]\\.(name|hostPath\\.(path|type))");
+                            + "|spec\\.containers\\[0]\\.(name|image|command|args|volumeMounts\\[\\d+]\\.(name|mountPath|subPath|readOnly))"
+                            + "|spec\\.volumes\\[\\d+]\\.(name|hostPath\\.(path|type))"
+                            + "|spec\\.(hostNetwork|nodeSelector)");
 
     /** The parents of the fields in {@link #EFFECTIVE}. */
     private static final Pattern PARENTS =
@@ -37,17 +38,21 @@ public record ManifestReview(Manifests manifests) {
      * The warnings about all files.
      *
      * @param components the names of the cluster's components
-     * @param mounts whether to warn of missing mounts, which may point at a wrong flag
      */
-    public List<String> warnings(
-            List<Manifest> files, Collection<String> components, boolean mounts) {
+    public List<String> warnings(List<Manifest> files, Collection<String> components) {
         Map<String, Manifest> chosen = Manifests.chosen(files);
         List<String> all = new ArrayList<>();
         for (Manifest file : files) {
             Consumer<String> warn = text -> all.add("manifests/" + file.fileName() + ": " + text);
             Manifest winner = chosen.get(file.key());
             if (!file.equals(winner)) {
-                if (file.isValid()) {
+                // Another version of a component's Pod keeps that from starting, which says more.
+                boolean blocks =
+                        winner != null
+                                && winner.isValid()
+                                && components.contains(file.key())
+                                && !file.pod().equals(winner.pod());
+                if (file.isValid() && !blocks) {
                     warn.accept(
                             "ignored, because %s; a real kubelet would read it, so keep copies elsewhere"
                                     .formatted(
@@ -63,14 +68,14 @@ public record ManifestReview(Manifests manifests) {
                 warn.accept(
                         "not started, because that needs `etcdctl member add`, the --initial-cluster flags that it prints, and an empty data folder");
             } else {
-                warnings(file, mounts).forEach(warn);
+                warnings(file).forEach(warn);
             }
         }
         return all;
     }
 
     /** The warnings about one valid manifest. */
-    public List<String> warnings(Manifest manifest, boolean mounts) {
+    public List<String> warnings(Manifest manifest) {
         List<String> warnings = new ArrayList<>();
         PodValidation.droppedKeys(manifest)
                 .forEach(why ->
@@ -87,20 +92,11 @@ public record ManifestReview(Manifests manifests) {
                                 PodValidation.knownFields(manifests.original(manifest)),
                                 PodValidation.knownFields(manifest))
                         .toList();
-        addList(warnings, "unlike on a real node, these fields have no effect here: %s", fields);
-        Mounts volumes = new Mounts(manifests, manifest);
-        addList(
-                warnings,
-                "no hostPath is mounted for %s; that works here, but not on a real node",
-                mounts ? volumes.unmounted() : List.of());
-        addList(
-                warnings,
-                "the path of %s is in a read-only mount; that works here, but not on a real node",
-                volumes.readOnly());
-        addList(
-                warnings,
-                "the hostPath of the volume %s is missing or not of its type; on a real node, the container wouldn't start",
-                volumes.mistyped());
+        if (!fields.isEmpty() && new RealNode(manifests).faults(manifest).isEmpty()) {
+            warnings.add(
+                    "unlike on a real node, these fields have no effect here: "
+                            + String.join(", ", fields));
+        }
         if (manifest.forcesNewCluster()) {
             warnings.add(
                     "--force-new-cluster drops the other members at every start, so remove it once this member runs");
@@ -114,12 +110,6 @@ public record ManifestReview(Manifests manifests) {
                 ? "this Pod is simulated; a real kubelet would run %1$s in it, but here only the Pod kube-system/%1$s does"
                         .formatted(program)
                 : "this Pod is simulated; only the control plane's own Pods really run";
-    }
-
-    private static void addList(List<String> warnings, String text, List<String> items) {
-        if (!items.isEmpty()) {
-            warnings.add(text.replace("%s", String.join(", ", items)));
-        }
     }
 
     private static Stream<String> ignoredFields(String path, JsonNode old, JsonNode now) {
@@ -143,7 +133,9 @@ public record ManifestReview(Manifests manifests) {
                                 now.path(name)));
     }
 
-    /** The edits of command and volumes since the component was last healthy. */
+    /**
+     * The edits of command and volumes since the component was last healthy, or else its faults.
+     */
     public List<String> recentEdits(Manifest manifest) {
         Manifest healthy = lastHealthy(manifest);
         List<String> edits = new ArrayList<>();
@@ -156,6 +148,13 @@ public record ManifestReview(Manifests manifests) {
                 && !Set.copyOf(manifests.args(manifest))
                         .equals(Set.copyOf(manifests.args(healthy)))) {
             edits.add("changed the volumes");
+        }
+        if (edits.isEmpty()) {
+            new RealNode(manifests)
+                    .faults(manifest).stream()
+                            .map(fault -> "changed " + fault.field())
+                            .distinct()
+                            .forEach(edits::add);
         }
         return edits;
     }

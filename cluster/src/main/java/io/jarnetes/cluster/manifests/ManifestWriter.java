@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 /** Writes the command lines of {@code up} into manifests, without undoing the user's edits. */
 public record ManifestWriter(Manifests manifests) {
 
+    private static final String ETCD_CERTS = "pki/etcd";
+
     private static final String POD =
             """
             apiVersion: v1
@@ -97,7 +99,21 @@ public record ManifestWriter(Manifests manifests) {
         }
         args.removeIf(word -> set.containsKey(Manifest.nameOf(word)));
         set.forEach((name, value) -> args.add("--" + name + "=" + value));
-        ManifestEdit edit = new ManifestEdit(usual(component, before.program(), args));
+        // A flag of etcd may name any file of the PKI, and its container must then see that.
+        Path pki = manifests.dir().resolve("pki");
+        boolean leavesOwnFolder =
+                args.stream()
+                        .filter(Manifest::namesFile)
+                        .map(word -> Path.of(Manifest.valueOf(word)))
+                        .anyMatch(file ->
+                                file.startsWith(pki) && !file.startsWith(pki.resolve("etcd")));
+        ManifestEdit edit =
+                new ManifestEdit(
+                        usual(
+                                component,
+                                before.program(),
+                                args,
+                                leavesOwnFolder ? "pki" : ETCD_CERTS));
         edit.setOriginal(before.originalId());
         Manifest edited = edit.result();
         Manifests.write(edited.file(), edited.text());
@@ -226,6 +242,10 @@ public record ManifestWriter(Manifests manifests) {
     }
 
     private Manifest usual(String component, String program, List<String> args) {
+        return usual(component, program, args, ETCD_CERTS);
+    }
+
+    private Manifest usual(String component, String program, List<String> args, String etcdCerts) {
         Path dir = manifests.dir();
         boolean etcd = program.equals("etcd");
         StringBuilder flags = new StringBuilder();
@@ -236,7 +256,7 @@ public record ManifestWriter(Manifests manifests) {
         StringBuilder volumes = new StringBuilder();
         new TreeMap<>(
                         etcd
-                                ? Map.of("etcd-certs", "pki/etcd", "etcd-data", component)
+                                ? Map.of("etcd-certs", etcdCerts, "etcd-data", component)
                                 : Map.of("k8s-certs", "pki"))
                 .forEach((name, folder) -> {
                     String path = ManifestEdit.scalar(onNode(dir.resolve(folder)));

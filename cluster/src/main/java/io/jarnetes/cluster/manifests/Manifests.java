@@ -271,9 +271,13 @@ public record Manifests(Path dir) {
         }
     }
 
-    /** Whether an earlier release has saved a manifest as healthy that a kubelet would refuse. */
+    /** Whether the last healthy manifest can't run, as one that an earlier release has saved. */
     public boolean isSavedInvalid(String component) {
-        return saved(component).flatMap(PodValidation::refusal).isPresent();
+        return saved(component)
+                .filter(saved ->
+                        PodValidation.refusal(saved).isPresent()
+                                || !new RealNode(this).faults(saved).isEmpty())
+                .isPresent();
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.jarnetes.cluster.manifests;
 
+import io.jarnetes.cluster.manifests.RealNode.Fault;
+import java.util.ArrayList;
 import io.jarnetes.kubemodel.Trees;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -8,7 +10,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 
-/** Finds the mistakes in a manifest's volumes that matter only in a real container. */
+/** Finds the mistakes in a manifest's volumes that would break a real container. */
 final class Mounts {
 
     private static final List<String> WRITTEN = List.of(Manifests.DATA_DIR, "audit-log-path");
@@ -23,18 +25,51 @@ final class Mounts {
         this.manifest = edited.withoutLink(original.root());
     }
 
+    List<Fault> faults() {
+        List<Fault> faults = new ArrayList<>();
+        for (String flag : unmounted()) {
+            faults.add(
+                    new Fault(
+                            flag,
+                            "no hostPath volume is mounted at the path of " + flag,
+                            "mount one there, or use a path in volumeMounts"));
+        }
+        for (String flag : readOnly()) {
+            faults.add(
+                    new Fault(
+                            "volumeMounts",
+                            "the path of " + flag + " is in a read-only mount",
+                            "remove its readOnly"));
+        }
+        for (String volume : mistyped()) {
+            faults.add(
+                    new Fault(
+                            "volumes",
+                            "the hostPath of the volume "
+                                    + volume
+                                    + " is missing or not of its type",
+                            "correct its path or its type"));
+        }
+        return faults;
+    }
+
     /** The flags whose files are outside the volumes, unless that was so in the original too. */
-    List<String> unmounted() {
+    private List<String> unmounted() {
         List<String> usual = unmounted(original);
         return unmounted(manifest).stream().filter(flag -> !usual.contains(flag)).toList();
     }
 
     private static List<String> unmounted(Manifest manifest) {
-        return fileFlags(manifest, word -> manifest.mounted(Manifest.valueOf(word)).isEmpty());
+        // Every container has /dev/stdout and /dev/null.
+        return fileFlags(
+                manifest,
+                word ->
+                        !Manifest.valueOf(word).startsWith("/dev/")
+                                && manifest.mounted(Manifest.valueOf(word)).isEmpty());
     }
 
     /** The flags whose files the program writes, although their mount is read-only. */
-    List<String> readOnly() {
+    private List<String> readOnly() {
         return fileFlags(
                 manifest,
                 word ->
@@ -53,7 +88,7 @@ final class Mounts {
     }
 
     /** The mounted volumes whose hostPath isn't what its {@code type} demands. */
-    List<String> mistyped() {
+    private List<String> mistyped() {
         return manifest.container()
                 .path("volumeMounts")
                 .valueStream()

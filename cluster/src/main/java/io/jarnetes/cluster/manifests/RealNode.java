@@ -1,71 +1,99 @@
 package io.jarnetes.cluster.manifests;
 
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.node.ControlPlaneNode;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
-/** Finds the edits that work here, but would break the control plane under a kubelet. */
+/**
+ * Finds the edits that break a component under a kubelet. Our programs run without a container and
+ * wouldn't notice them, so they aren't started with one.
+ */
 public record RealNode(Manifests manifests) {
 
-    /** The comment of each kind says what {@link Fault#detail} names. */
-    public enum Kind {
-        /** A flag whose file isn't in the container. */
-        UNMOUNTED,
-        /** A flag whose file the container can't write. */
-        READ_ONLY,
-        /** A volume whose hostPath isn't of its type, so that the container never starts. */
-        MISTYPED,
-        /** A field that has no effect here, but without which the program can't work. */
-        FIELD,
-        /** Another file with a different version of the same Pod. A kubelet may run either. */
-        COPY,
-        /** A flag that drops etcd's other members at the next restart. */
-        FORCED
+    /**
+     * @param field the part of the manifest that is wrong
+     */
+    public record Fault(String field, String cause, String cure) {}
+
+    /** The faults of a component's valid manifest. */
+    public List<Fault> faults(Manifest manifest) {
+        List<Fault> faults = new ArrayList<>(new Mounts(manifests, manifest).faults());
+        String image = Trees.text(manifests.original(manifest).container(), "image");
+        if (!Trees.text(manifest.container(), "image").equals(image)) {
+            faults.add(new Fault("image", "the node has no such image", "use " + image));
+        }
+        if (!Trees.flag(manifest.pod(), "spec", "hostNetwork")) {
+            faults.add(
+                    new Fault(
+                            "hostNetwork",
+                            "the Pod can't reach the node's addresses",
+                            "set hostNetwork: true"));
+        }
+        if (security(manifest, "runAsUser").asLong(0) != 0
+                || security(manifest, "runAsNonRoot").asBoolean(false)) {
+            faults.add(
+                    new Fault(
+                            "securityContext",
+                            "only root may read the keys of the control plane",
+                            "remove runAsUser and runAsNonRoot"));
+        }
+        Stream.of("startupProbe", "livenessProbe", "readinessProbe")
+                .filter(probe -> missesThePorts(manifest, manifest.container().path(probe)))
+                .map(probe ->
+                        new Fault(
+                                probe,
+                                "the %s has a port on which nothing listens".formatted(probe),
+                                "use " + String.join(" or ", ports(manifest))))
+                .forEach(faults::add);
+        ControlPlaneNode.rejection(PodValidation.knownFields(manifest))
+                .map(why -> new Fault("spec", "the node rejects the Pod: " + why, "undo that edit"))
+                .ifPresent(faults::add);
+        return faults;
     }
 
-    /**
-     * @param file the name of the component's manifest
-     */
-    public record Fault(Kind kind, String file, String detail) {}
-
-    /**
-     * @param components the names of the cluster's components
-     */
-    public List<Fault> faults(Collection<String> components) {
-        List<Manifest> files = manifests.files();
-        Map<String, Manifest> chosen = Manifests.chosen(files);
-        boolean severalMembers =
-                components.stream().filter(name -> name.startsWith("etcd-")).count() > 1;
-        return components.stream()
-                .map(chosen::get)
-                .filter(manifest -> manifest != null && manifest.isValid())
-                .flatMap(manifest -> faults(manifest, files, severalMembers).stream())
+    /** The other files with another version of this manifest's Pod. A kubelet may run any. */
+    public static List<Manifest> copies(Manifest manifest, List<Manifest> files) {
+        return files.stream()
+                .filter(other -> other.isValid() && other.key().equals(manifest.key()))
+                .filter(other -> !other.file().equals(manifest.file()))
+                .filter(other -> !other.pod().equals(manifest.pod()))
                 .toList();
     }
 
-    private List<Fault> faults(Manifest manifest, List<Manifest> files, boolean severalMembers) {
-        Manifest original = manifests.original(manifest);
-        String name = manifest.fileName();
-        List<Fault> faults = new ArrayList<>();
-        Mounts mounts = new Mounts(manifests, manifest);
-        mounts.unmounted().forEach(flag -> faults.add(new Fault(Kind.UNMOUNTED, name, flag)));
-        mounts.readOnly().forEach(flag -> faults.add(new Fault(Kind.READ_ONLY, name, flag)));
-        mounts.mistyped().forEach(volume -> faults.add(new Fault(Kind.MISTYPED, name, volume)));
-        if (!manifest.container().path("image").equals(original.container().path("image"))) {
-            faults.add(new Fault(Kind.FIELD, name, "image"));
-        }
-        if (!Trees.flag(manifest.pod(), "spec", "hostNetwork")) {
-            faults.add(new Fault(Kind.FIELD, name, "hostNetwork"));
-        }
-        files.stream()
-                .filter(other -> other.isValid() && other.key().equals(manifest.key()))
-                .filter(other -> !other.pod().equals(manifest.pod()))
-                .forEach(other -> faults.add(new Fault(Kind.COPY, name, other.fileName())));
-        if (severalMembers && manifest.forcesNewCluster()) {
-            faults.add(new Fault(Kind.FORCED, name, "--force-new-cluster"));
-        }
-        return faults;
+    private static JsonNode security(Manifest manifest, String field) {
+        JsonNode own = manifest.container().path("securityContext").path(field);
+        return own.isMissingNode() ? manifest.pod().at("/spec/securityContext").path(field) : own;
+    }
+
+    private static boolean missesThePorts(Manifest manifest, JsonNode probe) {
+        JsonNode port = probe.findPath("port");
+        String number =
+                manifest.container()
+                        .path("ports")
+                        .valueStream()
+                        .filter(named -> named.path("name").equals(port))
+                        .findFirst()
+                        .map(named -> named.path("containerPort"))
+                        .orElse(port)
+                        .asString("");
+        List<String> ports = ports(manifest);
+        return !number.isEmpty() && !ports.isEmpty() && !ports.contains(number);
+    }
+
+    /** The ports that the program's flags name. */
+    private static List<String> ports(Manifest manifest) {
+        return Stream.of(
+                        "secure-port",
+                        "listen-client-urls",
+                        "listen-client-http-urls",
+                        "listen-metrics-urls",
+                        "listen-peer-urls")
+                .flatMap(flag -> manifest.urls(flag).stream())
+                .map(url -> url.substring(url.lastIndexOf(':') + 1))
+                .distinct()
+                .toList();
     }
 }

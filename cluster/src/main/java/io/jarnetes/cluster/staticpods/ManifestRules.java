@@ -1,5 +1,6 @@
 package io.jarnetes.cluster.staticpods;
 
+import io.jarnetes.cluster.manifests.RealNode;
 import io.jarnetes.base.Failure;
 import io.jarnetes.cluster.components.CommandLines;
 import io.jarnetes.cluster.directory.MemberData;
@@ -15,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Rejects the options and manifests that static Pods don't support. */
+/** Rejects the options and manifests that static Pods don't support, or a kubelet wouldn't run. */
 public final class ManifestRules {
 
     private ManifestRules() {}
@@ -50,7 +51,33 @@ public final class ManifestRules {
             return refused("--" + flag + " and its volume must have absolute paths");
         }
         return path.filter(_ -> etcd)
-                .flatMap(folder -> memberRefusal(manifests, manifest, folder, lines, policy));
+                .flatMap(folder -> memberRefusal(manifests, manifest, folder, lines, policy))
+                .or(() -> kubeletRefusal(manifests, manifest.key(), policy));
+    }
+
+    /** Judges the file on disk, because a preview names an original that hasn't been written. */
+    private static Optional<Failure> kubeletRefusal(
+            Manifests manifests, String component, Policy policy) {
+        List<Manifest> files = manifests.files();
+        Manifest manifest = Manifests.chosen(files).get(component);
+        if (manifest == null || !manifest.isValid()) {
+            return Optional.empty();
+        }
+        List<Manifest> copies = RealNode.copies(manifest, files);
+        if (!copies.isEmpty()) {
+            return refused(
+                    "%s has another version of the Pod in %s, and a kubelet may run either; keep copies in another folder"
+                            .formatted(copies.getFirst().fileName(), manifest.fileName()));
+        }
+        return new RealNode(manifests)
+                .faults(manifest).stream()
+                        .findFirst()
+                        .map(fault ->
+                                new Failure(
+                                        Failure.Kind.OTHER,
+                                        "",
+                                        fault.cause(),
+                                        policy.cure(fault.cure())));
     }
 
     private static Optional<Failure> memberRefusal(

@@ -1,5 +1,6 @@
 package io.jarnetes.cluster.staticpods;
 
+import io.jarnetes.cluster.manifests.RealNode;
 import io.jarnetes.base.Failure;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServerTime;
@@ -188,7 +189,7 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
                         ? before.pod()
                         : new StaticPod(
                                 manifest.running(),
-                                new ManifestReview(manifests).warnings(manifest, policy.explains()),
+                                new ManifestReview(manifests).warnings(manifest),
                                 time.clock());
         Active now = new Active(manifest, pod, manifest.isComponent() ? pod.start() : null);
         active.put(manifest.key(), now);
@@ -198,7 +199,9 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
     /** Whether a component's failure may come from the user's work on its manifest. */
     public boolean isEdited(String name) {
         Active now = active.get(name);
-        return now == null || !new ManifestReview(manifests).recentEdits(now.manifest()).isEmpty();
+        return now == null
+                || hasCopies(name, manifests.files())
+                || !new ManifestReview(manifests).recentEdits(now.manifest()).isEmpty();
     }
 
     /** Starts watching the manifests. Call it once all components have been started. */
@@ -262,12 +265,12 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
         }
         forgetRemovedMembers();
         Map<String, Manifest> chosen = Manifests.chosen(files);
+        List<Manifest> earlier = reviewed;
         if (!files.equals(reviewed)) {
             reviewed = files;
             List<String> problems =
                     new ArrayList<>(
-                            new ManifestReview(manifests)
-                                    .warnings(files, applied.keySet(), policy.explains()));
+                            new ManifestReview(manifests).warnings(files, applied.keySet()));
             applied.keySet().stream()
                     .filter(name -> podOf(chosen.get(name)).isEmpty())
                     .forEach(name -> problems.add(manifests.whyUnusable(name)));
@@ -279,12 +282,20 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
         active.keySet().removeIf(key -> podOf(chosen.get(key)).isEmpty());
         Map<String, Boolean> changes = new HashMap<>();
         applied.forEach((name, pod) -> {
-            if (!pod.equals(podOf(chosen.get(name)))) {
+            if (!pod.equals(podOf(chosen.get(name)))
+                    || hasCopies(name, earlier) != hasCopies(name, files)) {
                 changes.put(name, !podOf(chosen.get(name)).isEmpty());
             }
         });
         applied.replaceAll((name, pod) -> changes.getOrDefault(name, true) ? pod : Trees.object());
         return changes;
+    }
+
+    private static boolean hasCopies(String component, List<Manifest> files) {
+        Manifest manifest = Manifests.chosen(files).get(component);
+        return manifest != null
+                && manifest.isValid()
+                && !RealNode.copies(manifest, files).isEmpty();
     }
 
     private void forgetRemovedMembers() {

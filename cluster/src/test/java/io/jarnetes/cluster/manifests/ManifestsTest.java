@@ -1,5 +1,6 @@
 package io.jarnetes.cluster.manifests;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -45,12 +46,7 @@ class ManifestsTest {
     }
 
     private List<String> warnings() {
-        return warnings(true);
-    }
-
-    private List<String> warnings(boolean explains) {
-        return new ManifestReview(manifests())
-                .warnings(manifests().files(), List.of(ETCD), explains);
+        return new ManifestReview(manifests()).warnings(manifests().files(), List.of(ETCD));
     }
 
     @Test
@@ -114,12 +110,22 @@ class ManifestsTest {
     }
 
     @Test
-    void withoutExplanationsNoWarningPointsAtAWrongFlag() throws IOException {
-        start("--v=0");
-        edit("--v=0", "--cert-file=/wrong.crt");
-        Files.copy(manifests().file(ETCD), manifests().folder().resolve("etcd.bak"));
-        assertThat(warnings()).anyMatch(text -> text.contains("--cert-file"));
-        assertThat(warnings(false)).singleElement().asString().contains("etcd.bak");
+    void aChallengeMountsTheFileThatItGivesToEtcd() {
+        start();
+        Map<String, String> flags = Map.of("peer-trusted-ca-file", in("pki/ca.crt").toString());
+        new ManifestWriter(manifests()).changeFlags(ETCD, flags, List.of());
+        assertThat(manifests().path(ETCD, "peer-trusted-ca-file")).contains(in("pki/ca.crt"));
+        assertThat(faultsOnARealNode()).isEmpty();
+    }
+
+    @Test
+    void aFaultThatWasSavedAsHealthyIsStillAnEdit() throws IOException {
+        start();
+        edit("--data-dir=" + in(ETCD), "--data-dir=" + in("restored"));
+        manifests().keep(start());
+        assertThat(new ManifestReview(manifests()).recentEdits(start()))
+                .containsExactly("changed --data-dir");
+        assertThat(manifests().isSavedInvalid(ETCD)).isTrue();
     }
 
     @Test
@@ -172,7 +178,7 @@ class ManifestsTest {
         String first = start().text();
         edit(place + "/var/lib/etcd-1", place + "/var/lib/etcd-10");
         assertThat(Manifests.memberFolder(manifests().dir(), ETCD)).isEqualTo(in("etcd-10"));
-        assertThat(warnings()).hasSize(place.startsWith("--") ? 1 : 0);
+        assertThat(faultsOnARealNode()).isEqualTo(place.startsWith("--") ? "--data-dir" : "");
         new ManifestWriter(manifests()).useUsualFolder(ETCD);
         assertThat(manifests().file(ETCD)).hasContent(first);
     }
@@ -190,20 +196,21 @@ class ManifestsTest {
     @Test
     void copiesAndIdleFieldsAreReportedButHiddenFilesAreNot() throws IOException {
         Path file = start("--v=0").file();
+        Files.createFile(file.resolveSibling("4913"));
+        edit("--v=0", "--v=1\n    env: [{name: A, value: b}]");
+        edit("  priorityClassName: system-node-critical\n", "");
+        assertThat(new ManifestReview(manifests()).recentEdits(start("--v=0", "--port=2")))
+                .containsExactly("--v=1 instead of --v=0");
         for (String name : List.of("a.yaml", "etcd.yaml.bak", "etcd.yaml~", ".etcd.yaml.swp")) {
             Files.copy(file, file.resolveSibling(name));
         }
-        Files.createFile(file.resolveSibling("4913"));
-        edit("--v=0", "--v=1\n    env: [{name: A, value: b}]");
-        edit("  hostNetwork: true\n", "");
-        assertThat(new ManifestReview(manifests()).recentEdits(start("--v=0", "--port=2")))
-                .containsExactly("--v=1 instead of --v=0");
         assertThat(warnings())
                 .satisfiesExactly(
                         text -> assertThat(text).startsWith("manifests/a.yaml: ignored"),
                         text ->
                                 assertThat(text)
-                                        .endsWith(": spec.containers[0].env, spec.hostNetwork"),
+                                        .endsWith(
+                                                ": spec.containers[0].env, spec.priorityClassName"),
                         text -> assertThat(text).startsWith("manifests/etcd.yaml.bak: ignored"),
                         text -> assertThat(text).startsWith("manifests/etcd.yaml~: ignored"));
     }
@@ -211,11 +218,14 @@ class ManifestsTest {
     @ParameterizedTest
     @CsvSource({
         "--v=0, --v=1, ''",
-        "--v=0, --force-new-cluster=false, ''",
-        "--v=0, --force-new-cluster, FORCED --force-new-cluster",
-        "--v=0, --cert-file=/elsewhere.crt, UNMOUNTED --cert-file",
-        "jarnetes/etcd, jarnetes/etc, FIELD image",
-        "'hostNetwork: true', 'hostNetwork: false', FIELD hostNetwork"
+        "--v=0, --runtime-config=api/all=true, ''",
+        "--v=0, --log-file=/dev/stdout, ''",
+        "--v=0, --cert-file=/elsewhere.crt, --cert-file",
+        "jarnetes/etcd, jarnetes/etc, image",
+        "'hostNetwork: true', 'hostNetwork: false', hostNetwork",
+        "'priorityClassName: system-node-critical', 'securityContext: {runAsUser: 0}', ''",
+        "'priorityClassName: system-node-critical', 'securityContext: {runAsUser: 1}', securityContext",
+        "'priorityClassName: system-node-critical', 'nodeSelector: {kubernetes.io/os: linux}', ''"
     })
     void someEditsWouldFailOnARealNode(String old, String now, String fault) throws IOException {
         start("--v=0");
@@ -227,15 +237,17 @@ class ManifestsTest {
     void onlyACopyThatDiffersWouldFailOnARealNode() throws IOException {
         Path file = start("--v=0").file();
         Files.copy(file, file.resolveSibling("etcd.yaml~"));
-        assertThat(faultsOnARealNode()).isEmpty();
+        assertThat(RealNode.copies(start("--v=0"), manifests().files())).isEmpty();
         edit("--v=0", "--v=1");
-        assertThat(faultsOnARealNode()).isEqualTo("COPY etcd.yaml~");
+        assertThat(RealNode.copies(start("--v=0"), manifests().files()))
+                .extracting(Manifest::fileName)
+                .containsExactly("etcd.yaml~");
     }
 
     private String faultsOnARealNode() {
         return new RealNode(manifests())
-                .faults(List.of(ETCD, "etcd-2")).stream()
-                        .map(fault -> fault.kind() + " " + fault.detail())
+                .faults(manifests().find(ETCD).orElseThrow()).stream()
+                        .map(RealNode.Fault::field)
                         .collect(Collectors.joining(", "));
     }
 

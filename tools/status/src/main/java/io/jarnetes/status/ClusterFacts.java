@@ -39,12 +39,14 @@ public interface ClusterFacts {
      * @param lastHealthy the file itself if the saved copy is invalid, which an earlier release may
      *     have run
      * @param unusable why the file is missing or invalid; empty if it is valid
+     * @param copies other files in its folder with another version of the Pod
      * @param edits since the component was last healthy
      */
     record StaticPod(
             Path file,
             Path lastHealthy,
             String unusable,
+            List<Path> copies,
             List<String> edits,
             boolean changesAccess,
             boolean mayDisconnect,

@@ -27,7 +27,12 @@ record ManifestCheck(Evidence seen, Findings found) {
         seen.cluster().manifestWarnings().forEach(seen.table()::remark);
         for (String name : seen.cluster().staticPods()) {
             StaticPod manifest = seen.cluster().staticPod(name);
-            if (manifest.unusable().isEmpty()) {
+            if (!manifest.copies().isEmpty()) {
+                String cause =
+                        "%s doesn't start, because %s has another version of its Pod"
+                                .formatted(name, manifest.copies().getFirst().getFileName());
+                add(name, cause, true);
+            } else if (manifest.unusable().isEmpty()) {
                 checkValid(name, manifest, blameEdits);
             } else if (seen.cluster().exists(manifest.lastHealthy())) {
                 add(name, manifest.unusable(), true);
@@ -161,6 +166,19 @@ record ManifestCheck(Evidence seen, Findings found) {
     private void report(String name, String cause, String effect, boolean blocks) {
         StaticPod manifest = seen.cluster().staticPod(name);
         found.explain(name);
+        if (!manifest.copies().isEmpty()) {
+            Path outside = manifest.file().resolveSibling("").resolveSibling("static-pods");
+            List<Command> moves =
+                    manifest.copies().stream()
+                            .map(copy ->
+                                    Command.moveAside(
+                                            copy,
+                                            outside.resolve(String.valueOf(copy.getFileName())),
+                                            seen.cluster()::exists))
+                            .toList();
+            found.add(Kind.MANIFEST.of(cause, List.of(effect), moves), blocks);
+            return;
+        }
         if (manifest.lastHealthy().equals(manifest.file())) {
             String cure = "there is no valid copy of this manifest, so correct it in an editor";
             found.add(Kind.MANIFEST.of(cause, List.of(effect, cure), List.of()), blocks);

@@ -4,15 +4,13 @@ import io.jarnetes.challenges.format.Text;
 import io.jarnetes.cluster.components.CommandLines;
 import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.cluster.manifests.Manifests;
-import io.jarnetes.cluster.manifests.RealNode;
-import io.jarnetes.inspect.registry.Printable;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An extra goal of the built-in challenges: the repair must work under a kubelet too. It is shown
- * only when all others are met, because its reason could name the fault that the student must find.
+ * An extra goal of the built-in challenges: the repair must outlast a restart. It is shown only
+ * when all others are met, because a repair may need --force-new-cluster on the way.
  */
 public final class RealNodeGoal {
 
@@ -27,29 +25,16 @@ public final class RealNodeGoal {
         if (!outcomes.stream().allMatch(Outcome::met)) {
             return outcomes;
         }
-        List<String> components =
-                CommandLines.ofLastStart(dir, Remembered.read(dir)).all().stream()
-                        .map(CommandLines.Line::component)
-                        .toList();
+        List<CommandLines.Member> members =
+                CommandLines.ofLastStart(dir, Remembered.read(dir)).members();
+        Manifests manifests = new Manifests(dir.toAbsolutePath().normalize());
         List<Outcome> all = new ArrayList<>(outcomes);
-        new RealNode(new Manifests(dir.toAbsolutePath().normalize()))
-                .faults(components).stream()
-                        .findFirst()
-                        .ifPresent(fault ->
-                                all.add(all.size() - 1, new Outcome(TEXT, false, reason(fault))));
+        members.stream()
+                .flatMap(member -> manifests.find(member.name()).stream())
+                .filter(manifest -> members.size() > 1 && manifest.forcesNewCluster())
+                .findFirst()
+                .map(manifest -> Shortfall.FORCED.text(manifest.fileName(), "--force-new-cluster"))
+                .ifPresent(reason -> all.add(all.size() - 1, new Outcome(TEXT, false, reason)));
         return all;
-    }
-
-    private static Text reason(RealNode.Fault fault) {
-        Shortfall shortfall =
-                switch (fault.kind()) {
-                    case UNMOUNTED -> Shortfall.UNMOUNTED;
-                    case READ_ONLY -> Shortfall.READ_ONLY;
-                    case MISTYPED -> Shortfall.MISTYPED;
-                    case FIELD -> Shortfall.FIELD_CHANGED;
-                    case COPY -> Shortfall.COPY;
-                    case FORCED -> Shortfall.FORCED;
-                };
-        return shortfall.text(fault.file(), Printable.text(fault.detail()));
     }
 }

@@ -55,19 +55,6 @@ enum Shortfall {
     NO_POD_ACCESS(
             "Pods wouldn't trust the API server, because its certificate lacks the name %s.",
             "API server 的憑證缺少 %s 這個名稱，所以 Pod 不會信任它。"),
-    UNMOUNTED(
-            "In %s, no volume has the path of %s, so the container wouldn't see those files.",
-            "在 %s 中，沒有 volume 包含 %s 的路徑，所以容器看不到那些檔案。"),
-    READ_ONLY(
-            "In %s, the path of %s is in a read-only mount, so the container couldn't write there.",
-            "在 %s 中，%s 的路徑位於唯讀的 mount，所以容器無法寫入。"),
-    MISTYPED(
-            "In %s, the hostPath of the volume %s is missing or not of its type, so the container wouldn't start.",
-            "在 %s 中，volume %s 的 hostPath 不存在或與它的 type 不符，所以容器不會啟動。"),
-    FIELD_CHANGED("%s needs its original %s.", "%s 需要原本的 %s。"),
-    COPY(
-            "A kubelet might run %2$s instead of %1$s. Keep copies in another folder.",
-            "kubelet 可能會執行 %2$s，而不是 %1$s。請把副本放到別的資料夾。"),
     FORCED(
             "%s still has %s, which would drop the other members at its next restart.",
             "%s 仍然有 %s，下次重新啟動時會把其他 member 全部移除。"),

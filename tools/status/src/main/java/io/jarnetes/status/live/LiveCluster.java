@@ -1,5 +1,6 @@
 package io.jarnetes.status.live;
 
+import io.jarnetes.cluster.manifests.RealNode;
 import io.jarnetes.cluster.components.CommandLines;
 import io.jarnetes.cluster.components.Switches;
 import io.jarnetes.cluster.directory.DataDirectory;
@@ -252,7 +253,7 @@ record LiveCluster(Observer observer, Path dir, Policy policy) implements Cluste
                         : all.lastHealthy(component);
         if (manifest == null || !manifest.isValid()) {
             String why = all.whyUnusable(component);
-            return new StaticPod(file, healthy, why, List.of(), false, false, false);
+            return new StaticPod(file, healthy, why, List.of(), List.of(), false, false, false);
         }
         ManifestReview review = new ManifestReview(all);
         List<String> edits = review.recentEdits(manifest);
@@ -260,6 +261,7 @@ record LiveCluster(Observer observer, Path dir, Policy policy) implements Cluste
                 file,
                 healthy,
                 "",
+                RealNode.copies(manifest, manifests()).stream().map(Manifest::file).toList(),
                 edits,
                 !edits.isEmpty() && review.changesAccess(manifest),
                 !edits.isEmpty() && review.mayDisconnect(manifest),
@@ -269,9 +271,7 @@ record LiveCluster(Observer observer, Path dir, Policy policy) implements Cluste
     @Override
     public List<String> manifestWarnings() {
         return Manifests.of(dir)
-                .map(all ->
-                        new ManifestReview(all)
-                                .warnings(manifests(), staticPods(), policy.explains()))
+                .map(all -> new ManifestReview(all).warnings(manifests(), staticPods()))
                 .orElse(List.of());
     }
 

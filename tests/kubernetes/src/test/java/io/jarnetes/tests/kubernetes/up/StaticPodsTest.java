@@ -72,6 +72,7 @@ class StaticPodsTest {
         String container = await(identity, "^jarnetes://");
         ok("sed -i.bak 's/$/\\r/' manifests/kube-scheduler.yaml");
         up.awaitOutput("kube-scheduler.yaml.bak: ignored");
+        ok("mv manifests/kube-scheduler.yaml.bak .");
         ok(K + "delete pod " + SCHEDULER);
         await(identity, container);
         jarnetes(0, "member", "restart", "kube-scheduler");
@@ -87,14 +88,15 @@ class StaticPodsTest {
                         + " | { read && sed -i s/--v=0/--nonsense/ manifests/kube-scheduler.yaml && cat; }");
         await(K + "get pod " + SCHEDULER, "0/1 +CrashLoopBackOff +[1-9]");
         await(K + "logs " + SCHEDULER, "unknown flag: --nonsense");
-        ok("sed -i 's/- kube-scheduler/- touch/; s/image: /&x/' manifests/kube-scheduler.yaml");
+        ok("sed -i 's/- kube-scheduler/- touch/' manifests/kube-scheduler.yaml");
+        ok("sed -i s/node-critical/cluster-critical/ manifests/kube-scheduler.yaml");
         await(K + "describe pod " + SCHEDULER, "StartError\\s+Message: +exec: \"touch\"");
         await(K + "describe pod " + SCHEDULER, "Warning +Failed .*executable file not found");
-        await(K + "describe pod " + SCHEDULER, "Warning +Manifest .*no effect.*image");
+        await(K + "describe pod " + SCHEDULER, "Warning +Manifest .*no effect.*priorityClassName");
         ok("mv manifests/kube-scheduler.yaml .");
         await(K + "get pod " + SCHEDULER, "NotFound");
         assertThat(jarnetes(1, "member", "start", "kube-scheduler")).contains("no manifest");
-        ok("mv manifests/kube-scheduler.yaml{.bak,}");
+        ok("mv kube-scheduler.yaml.bak manifests/kube-scheduler.yaml");
         ok("kubectl run web --image=nginx --dry-run=client -o yaml > manifests/web.yaml");
         await("kubectl get pod web-controlplane", "1/1 +Running");
         await(K + "get pod " + SCHEDULER, "1/1 +Running +0 ");
