@@ -37,6 +37,7 @@ class ListTypesTest {
                 "(self.a + self.b + self.a).map(x, x) == [1, 2, 3]",
                 "size(self.a + [4, 4] + [4]) == 3",
                 "size([1] + self.a) == 3",
+                "[] + self.a == [2, 1]",
                 "(self.m + self.n).map(x, x.v) == [1, 2, 2]",
                 "(self.m + self.n + self.m).map(x, x.v) == [1, 1, 2]",
                 "self.m + self.n == self.n + self.m + self.n",

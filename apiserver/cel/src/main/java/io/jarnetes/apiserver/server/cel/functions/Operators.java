@@ -84,7 +84,10 @@ final class Operators {
         if (left instanceof TypedList typed) {
             return typed.plus(right);
         }
-        return JoinedList.of(left, right);
+        // Upstream returns the second list itself if the first is empty, so a set stays one.
+        return left.isEmpty() && right instanceof TypedList typed
+                ? typed
+                : JoinedList.of(left, right);
     }
 
     /** Arithmetic that fails on overflow instead of wrapping around. */
