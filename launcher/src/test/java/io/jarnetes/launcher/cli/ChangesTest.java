@@ -101,17 +101,17 @@ class ChangesTest extends WithEtcd {
                         "10 2030-01-02T03:04:05Z terminating " + SHOP + " intact until revision 9");
         assertThat(table("changes 9 -n shop", "--snapshot", after, withKeys())).hasSize(4);
         String lease = "19 - changed /registry/leases/default/lock";
-        assertThat(table("changes 9 --all", "--snapshot", after)).contains(lease);
+        assertThat(table("changes 9 --all", "--snapshot", after, withKeys())).contains(lease);
         assertThat(table("changes 9 --type leases", "--snapshot", after)).endsWith(lease);
     }
 
     @Test
     void whatCannotBeDecryptedFailsTheComparison() throws Exception {
         assertThatThrownBy(() -> registry("changes", before, after))
-                .hasMessageContainingAll(MAPS + "edited", "the result is incomplete", "rotated is");
+                .hasMessageContainingAll("the result is incomplete", "rotated is");
         assertThat(registry("changes --salvage", before, after))
                 .containsPattern("unreadable +" + MAPS + "rotated")
-                .contains("warning: keys that can't be read: 2;");
+                .contains(MAPS + "edited", "warning: keys that can't be read: 2;");
         assertThatThrownBy(() -> registry("export ns/shop --secrets", "--snapshot", after))
                 .hasMessageContainingAll("the export is incomplete", "/secrets/shop/db");
     }

@@ -168,10 +168,11 @@ class RegistryCommandTest extends WithEtcd {
     }
 
     @Test
-    void aHistoryWithoutTheKeyIsIncomplete() {
+    void aHistoryWithoutTheKeyIsIncomplete() throws Exception {
         assertThatThrownBy(() -> registry("history secret/token"))
-                .hasMessageContainingAll(
-                        "(the value can't be read)", "the result is incomplete", "key \"key1\"");
+                .hasMessageContainingAll("the result is incomplete", "key \"key1\"");
+        assertThat(table("history secret/token --salvage", "--snapshot", snapshot))
+                .anyMatch(row -> row.contains("(the value can't be read)"));
     }
 
     @ParameterizedTest

@@ -18,13 +18,14 @@ class SeveralClustersTest extends WithEtcd {
     void write() throws Exception {
         String object =
                 """
-                {"apiVersion":"v1","kind":"%s","metadata":{"name":"%s"},"data":{"of":"%s."}}\
+                {"apiVersion":"v1","kind":"%s","metadata":{"name":"%s"}%s}\
                 """;
         for (String prefix : List.of("/registry", "/a", "/registry/inner")) {
             put(prefix + "/namespaces/default", object.formatted("Namespace", "default", ""));
             put(
                     prefix + "/configmaps/default/prices",
-                    object.formatted("ConfigMap", "prices", prefix));
+                    object.formatted(
+                            "ConfigMap", "prices", ",\"data\":{\"of\":\"" + prefix + ".\"}"));
         }
         store("serviceaccounts/namespaces/default", "v1 ServiceAccount", "", "");
     }

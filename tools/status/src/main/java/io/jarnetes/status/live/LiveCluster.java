@@ -9,7 +9,6 @@ import io.jarnetes.cluster.directory.ExtraArgs;
 import io.jarnetes.cluster.directory.Fault;
 import io.jarnetes.cluster.directory.FaultFile;
 import io.jarnetes.cluster.directory.LabContainer;
-import io.jarnetes.cluster.directory.Policy;
 import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.cluster.directory.StatusFile;
 import io.jarnetes.cluster.keys.ClusterPki;
@@ -42,7 +41,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** Asks the components for their health, and reads the data directory. */
-record LiveCluster(Observer observer, Path dir, Policy policy) implements ClusterFacts {
+record LiveCluster(Observer observer, Path dir) implements ClusterFacts {
 
     private static final int PROBE_BYTES = 64 * 1024;
     private static final int MAX_VERIFIED_NODES = 50;

@@ -31,7 +31,7 @@ public final class LiveFacts {
         }
         try (Observer observer = Observer.of(dir)) {
             // Begin now with what every healthy cluster is asked.
-            var _ = new LiveCluster(observer, dir, policy).quickCheck();
+            var _ = new LiveCluster(observer, dir).quickCheck();
             observer.prefetch(LiveApi.PATHS);
             observer.prefetch(Webhooks.PATHS);
             var _ = new Webhooks(observer, policy).conversions();
@@ -52,7 +52,7 @@ public final class LiveFacts {
         Path dir = observer.options().dataDir();
         return new Facts(
                 dir,
-                new LiveCluster(observer, dir, policy),
+                new LiveCluster(observer, dir),
                 new LiveEtcd(observer, dir, outside, copies),
                 new LiveApi(observer, policy));
     }

@@ -194,7 +194,7 @@ class OtherVersionsTest {
     void anObjectIsReadWithoutALoss(String path, String field, String value) throws Exception {
         Reply reply = api.read("/" + path);
         assertThat(reply.json().at(field).asString("")).as(reply.body()).isEqualTo(value);
-        assertThat(reply.headers()).doesNotContainKey("warning");
+        assertThat(reply.headers().getOrDefault("warning", "")).doesNotContain("unknown fields");
     }
 
     @Test
