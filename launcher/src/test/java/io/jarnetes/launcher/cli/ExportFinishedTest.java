@@ -24,7 +24,7 @@ class ExportFinishedTest extends WithEtcd {
         pod("done-failed", "Failed");
         pod("server", "Running");
 
-        job("done-later", "Complete", "True");
+        job("done-later", "Failed", "True");
         store("namespaces/shop", "v1 Namespace", ",'deletionTimestamp':'2030-01-02T03:04:05Z'", "");
         job("interrupted", "Failed", "True");
         etcdctl("", "del --prefix /registry/");

@@ -40,9 +40,9 @@ class SeveralClustersTest extends WithEtcd {
 
     @Test
     void openDoesNotChooseEither() throws Exception {
-        Commands.Result result = Commands.run(new OpenCommand(), save("all.db"), "--", "true");
-        assertThat(result.status()).isOne();
-        assertThat(result.output()).contains(ALL);
+        String backup = save("all.db");
+        assertThatThrownBy(() -> Commands.run(new OpenCommand(), backup, "--", "true"))
+                .hasMessageContaining(ALL);
     }
 
     @Test

@@ -16,23 +16,32 @@ final class Finished {
 
     /** Whether the object had finished at its revision, or did so later. */
     static boolean isKnown(Item item, ObjectNode object, Lookup lookup) {
-        return item.runsOnce()
-                && (succeeded(object) || failed(object) || finishedLater(item, object, lookup));
-    }
-
-    private static boolean finishedLater(Item item, ObjectNode object, Lookup lookup) {
-        Item last = lookup.intact(lookup.last(item.key()));
-        ObjectNode later = lookup.object(last);
-        if (later == null || !Lookup.uid(later).equals(Lookup.uid(object))) {
+        if (!item.runsOnce()) {
             return false;
         }
-        return succeeded(later) || (failed(later) && !wasInterrupted(last, lookup));
+        if (hasEnded(item, object, lookup)) {
+            return true;
+        }
+        Item last = lookup.intact(lookup.last(item.key()));
+        ObjectNode later = lookup.object(last);
+        return later != null
+                && Lookup.uid(later).equals(Lookup.uid(object))
+                && hasEnded(last, later, lookup);
+    }
+
+    private static boolean hasEnded(Item item, ObjectNode object, Lookup lookup) {
+        return succeeded(object) || (failed(object) && !wasInterrupted(item, lookup));
     }
 
     /** The deletion of a namespace kills the Pods of its Jobs, which may fail for that alone. */
     private static boolean wasInterrupted(Item item, Lookup lookup) {
-        String namespace = lookup.key(Item.NAMESPACES, "", item.place().namespace());
-        return Registry.isTerminating(lookup.object(lookup.item(namespace, item.revision())));
+        String key = lookup.key(Item.NAMESPACES, "", item.place().namespace());
+        Item namespace = lookup.item(key, item.revision());
+        if (!Registry.isTerminating(lookup.object(namespace))) {
+            return false;
+        }
+        ObjectNode before = lookup.object(item.at(lookup.intact(namespace).revision()));
+        return before != null && !failed(before);
     }
 
     private static boolean succeeded(ObjectNode object) {
