@@ -6,8 +6,12 @@ import io.jarnetes.cluster.advice.Finding;
 import io.jarnetes.cluster.text.Command;
 import io.jarnetes.status.ApiFacts.DamagedRole;
 import io.jarnetes.status.Webhook.Obstacle;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * Finds objects that break the API: reduced roles, and dead APIServices and conversion webhooks.
@@ -80,8 +84,26 @@ record ApiCheck(Evidence seen, Findings found, Servers servers) {
                     api.obstacle() == Obstacle.NONE
                             ? api.message()
                             : servers.why(api.service(), api.obstacle());
-            found.add(remedy(api).finding(seen, Kind.APISERVICE, start + why, List.of(effect)));
+            add(
+                    api.service(),
+                    api.obstacle(),
+                    start + effect,
+                    () -> remedy(api).finding(seen, Kind.APISERVICE, start + why, List.of(effect)));
         }
+    }
+
+    /** A server without endpoints is one cause, and all that needs it later becomes an effect. */
+    private void add(String target, Obstacle obstacle, String asEffect, Supplier<Finding> own) {
+        if (obstacle != Obstacle.NO_ENDPOINTS) {
+            found.add(own.get());
+            return;
+        }
+        Finding finding =
+                servers.explanation(target)
+                        .map(earlier -> earlier.withEffects(List.of(asEffect)))
+                        .orElseGet(own);
+        servers.explain(target, finding);
+        found.add(finding);
     }
 
     private Remedy remedy(ApiFacts.DeadApi api) {
@@ -95,32 +117,46 @@ record ApiCheck(Evidence seen, Findings found, Servers servers) {
     }
 
     void conversionWebhooks() {
-        String effect =
-                "its objects can be used only in their stored version, and deleted namespaces that have one may stay Terminating";
-        for (Webhook webhook : seen.api().conversionWebhooks()) {
-            if (webhook.isDead()) {
-                String cause =
-                        "the conversion webhook of the CRD %s can't answer: %s"
-                                .formatted(
-                                        webhook.owner(),
-                                        servers.why(webhook.target(), webhook.obstacle()));
-                found.add(
-                        remedy(webhook)
-                                .finding(seen, Kind.CONVERSION_WEBHOOK, cause, List.of(effect)));
+        Map<String, List<Webhook>> byServer = new LinkedHashMap<>();
+        for (Webhook each : seen.api().conversionWebhooks()) {
+            if (each.isDead()) {
+                byServer.computeIfAbsent(each.target(), _ -> new ArrayList<>()).add(each);
             }
         }
+        byServer.values().forEach(this::reportConversions);
+    }
+
+    private void reportConversions(List<Webhook> alike) {
+        Webhook first = alike.getFirst();
+        String crds = NodeCheck.firstFew(", ", alike.stream().map(Webhook::owner).toList());
+        String start =
+                "the conversion webhook of the %s %s can't answer: "
+                        .formatted(alike.size() > 1 ? "CRDs" : "CRD", crds);
+        String cause = start + servers.why(first.target(), first.obstacle());
+        String effect =
+                "its objects can be used only in their stored version, and deleted namespaces that have one may stay Terminating";
+        add(
+                first.target(),
+                first.obstacle(),
+                start + effect,
+                () -> remedy(alike).finding(seen, Kind.CONVERSION_WEBHOOK, cause, List.of(effect)));
     }
 
     /**
      * Deleting a CRD deletes its objects, and without conversion a write may prune their fields.
      */
-    private Remedy remedy(Webhook webhook) {
+    private Remedy remedy(List<Webhook> alike) {
+        Webhook webhook = alike.getFirst();
         if (servers.canStart(webhook.target(), webhook.obstacle())) {
             return servers.start(webhook.target());
         }
         if (webhook.obstacle() == Obstacle.NO_ENDPOINTS) {
             return servers.inspect(webhook.target());
         }
+        return alike.stream().map(this::offerNoConversion).reduce(Remedy.NONE, Remedy::and);
+    }
+
+    private Remedy offerNoConversion(Webhook webhook) {
         Command off =
                 Remedy.saveAndPatch(
                         seen,

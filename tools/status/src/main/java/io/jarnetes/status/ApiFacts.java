@@ -2,6 +2,7 @@ package io.jarnetes.status;
 
 import io.jarnetes.apiserver.server.capacity.Shortage;
 import io.jarnetes.kubemodel.Taint;
+import io.jarnetes.kubemodel.simulated.RequiredObject;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -98,6 +99,9 @@ public interface ApiFacts {
 
     List<Webhook> webhooks();
 
+    /** Whether only simulated Pods can be behind an admission webhook's Service. */
+    boolean isSimulated(String service);
+
     /** Those of the CRDs that serve or have stored more than one version. */
     List<Webhook> conversionWebhooks();
 
@@ -105,6 +109,9 @@ public interface ApiFacts {
      * @param service one without ready endpoints, as NAMESPACE/NAME
      */
     Backend backend(String service);
+
+    /** What the Pod of a backend in the state {@code LACKS_OBJECTS} waits for. */
+    List<RequiredObject> missingObjects(String service);
 
     /** Whether its deletion would cascade; true if that is unknown. This lists all resources. */
     boolean ownsObjects(ObjectName object);

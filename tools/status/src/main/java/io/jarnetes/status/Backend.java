@@ -30,6 +30,8 @@ public record Backend(
         UNSCHEDULED,
         /** A Pod is ready, but the endpoints don't say so. */
         READY,
+        /** Its simulated Pod waits for Secrets or ConfigMaps, which the detail names. */
+        LACKS_OBJECTS,
         /** Anything else, which the detail explains. */
         STUCK
     }

@@ -1,14 +1,18 @@
 package io.jarnetes.status;
 
+import io.jarnetes.cluster.advice.Finding;
 import io.jarnetes.cluster.text.Command;
 import io.jarnetes.kubemodel.Taint;
+import io.jarnetes.kubemodel.simulated.RequiredObject;
 import io.jarnetes.status.Backend.State;
 import io.jarnetes.status.Webhook.Obstacle;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -20,12 +24,14 @@ import java.util.stream.Stream;
  * done.
  */
 final class Servers {
-    private static final String CONTROLLERS = "kube-controller-manager";
+    static final String CONTROLLERS = "kube-controller-manager";
 
     private final Evidence seen;
     private final Set<String> started = new HashSet<>();
     private final Set<Command> advised = new HashSet<>();
     private final Set<Webhook> disabled = new HashSet<>();
+    private final Set<ObjectName> created = new HashSet<>();
+    private final Map<String, Finding> explained = new HashMap<>();
 
     Servers(Evidence seen) {
         this.seen = seen;
@@ -35,6 +41,8 @@ final class Servers {
         return switch (obstacle) {
             case NONE -> throw new IllegalArgumentException(target + " has no obstacle");
             case CLOSED_PORT -> "nothing listens at " + target;
+            case SIMULATED ->
+                    "the Pods of the Service " + target + " are simulated and run no server";
             case NO_SERVICE -> "the Service " + target + " doesn't exist";
             case NO_ENDPOINTS ->
                     "the Service %s has no ready endpoints, because %s"
@@ -51,6 +59,7 @@ final class Servers {
                     case NO_PODS -> workload + " has no Pods";
                     case UNSCHEDULED -> workload + " is Pending";
                     case READY -> "the ready Pod of " + workload + " hasn't been added";
+                    case LACKS_OBJECTS -> workload + " can't start";
                     case STUCK ->
                             workload.isEmpty()
                                     ? "of an unknown fault"
@@ -88,6 +97,7 @@ final class Servers {
         }
         return switch (backend.state()) {
             case NO_WORKLOAD, STUCK -> false;
+            case LACKS_OBJECTS -> true;
             case READY -> backend.blocked();
             case SCALED_TO_ZERO -> !backend.nodes().isEmpty();
             case NO_PODS, UNSCHEDULED ->
@@ -99,7 +109,7 @@ final class Servers {
         return !seen.healthy(component) && seen.failure(component).isPresent();
     }
 
-    /** Notes that a finding deletes these webhooks, or has their failures ignored. */
+    /** Notes that a finding deletes these webhooks, skips them, or has their failures ignored. */
     void markDisabled(List<Webhook> webhooks) {
         disabled.addAll(webhooks);
     }
@@ -129,9 +139,45 @@ final class Servers {
                 steps = steps.and(Remedy.of(scale));
             }
         }
+        if (backend.state() == State.LACKS_OBJECTS) {
+            steps = standIns(service, names[0]);
+        }
         Remedy all = backend.blocked() ? pastDeadWebhooks(steps.and(await)) : steps.and(await);
         started.add(service);
         return all;
+    }
+
+    /** A simulated Pod reads no value, so it starts with objects that only have the right keys. */
+    private Remedy standIns(String service, String namespace) {
+        Remedy steps =
+                Remedy.say(
+                        "the commands create what the simulated Pod waits for, without values. It then starts, but runs no server");
+        for (RequiredObject each : seen.api().missingObjects(service)) {
+            List<String> words = new ArrayList<>(List.of("create"));
+            words.addAll(
+                    each.kind().equals("Secret")
+                            ? List.of("secret", "generic")
+                            : List.of("configmap"));
+            words.addAll(List.of(each.name(), "-n", namespace));
+            each.keys().forEach(key -> words.add("--from-literal=" + key + "="));
+            Command create = seen.kubectl(words.toArray(String[]::new));
+            if (created.add(new ObjectName(each.kind(), namespace, each.name()))) {
+                steps = steps.and(Remedy.of(create));
+            }
+        }
+        return steps;
+    }
+
+    /** Notes the finding that says why a Service has no ready endpoints. */
+    void explain(String service, Finding finding) {
+        explained.putIfAbsent(service, finding);
+    }
+
+    /** The earlier finding about a Service without endpoints, if another would add no repair. */
+    Optional<Finding> explanation(String service) {
+        return Optional.ofNullable(explained.get(service))
+                .filter(_ ->
+                        started.contains(service) || !canStart(service, Obstacle.NO_ENDPOINTS));
     }
 
     /** Prefers nodes that are only cordoned, because a taint is meant to last. */

@@ -19,7 +19,9 @@ public record Webhook(String kind, String owner, String name, String target, Obs
         NONE,
         NO_SERVICE,
         NO_ENDPOINTS,
-        CLOSED_PORT
+        CLOSED_PORT,
+        /** Its ready Pods are simulated, and it isn't skipped. */
+        SIMULATED
     }
 
     boolean isDead() {

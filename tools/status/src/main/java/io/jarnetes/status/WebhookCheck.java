@@ -1,7 +1,10 @@
 package io.jarnetes.status;
 
+import io.jarnetes.cluster.advice.Finding;
 import io.jarnetes.cluster.observe.LeaderLease;
 import io.jarnetes.cluster.observe.UpstreamTexts.Refuser;
+import io.jarnetes.cluster.text.Command;
+import io.jarnetes.kubemodel.simulated.WebhookSkip;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -99,12 +102,18 @@ final class WebhookCheck {
                 .toList();
     }
 
-    /** One finding covers the failing webhooks that have the same configuration and server. */
+    /**
+     * One finding covers the failing webhooks that have the same configuration and server, or the
+     * same simulated server.
+     */
     private void report(Webhook webhook) {
+        boolean simulated = webhook.isDead() && seen.api().isSimulated(webhook.target());
         List<Webhook> alike =
-                siblings(webhook).stream()
-                        .filter(each -> fails(each) && each.target().equals(webhook.target()))
-                        .toList();
+                (simulated ? seen.api().webhooks() : siblings(webhook))
+                        .stream()
+                                .filter(each ->
+                                        fails(each) && each.target().equals(webhook.target()))
+                                .toList();
         reported.addAll(alike);
         List<Trial> trials =
                 alike.stream()
@@ -116,13 +125,39 @@ final class WebhookCheck {
                         : "refuses requests: " + trials.getFirst().refusal().text();
         String cause =
                 "the webhook %s of %s %s".formatted(webhook.name(), webhook.configuration(), why);
+        String until = simulated ? "it is skipped" : "its server runs";
         List<String> effects =
                 trials.isEmpty()
-                        ? List.of("the writes that it checks fail until its server runs")
+                        ? List.of("the writes that it checks fail until " + until)
                         : trials.stream().map(Trial::effect).toList();
-        found.add(
-                remedy(webhook, alike, trials).finding(seen, Kind.WEBHOOK, cause, effects),
-                trials.stream().anyMatch(this::blocksStart));
+        Remedy remedy = simulated ? skip(webhook, alike) : remedy(webhook, alike, trials);
+        Finding finding = remedy.finding(seen, Kind.WEBHOOK, cause, effects);
+        found.add(finding, trials.stream().anyMatch(this::blocksStart));
+        if (webhook.obstacle() == Webhook.Obstacle.NO_ENDPOINTS) {
+            servers.explain(webhook.target(), finding);
+        }
+    }
+
+    /** The annotations come first, because the webhooks may refuse the start of their own Pods. */
+    private Remedy skip(Webhook webhook, List<Webhook> alike) {
+        servers.markDisabled(alike);
+        Remedy remedy =
+                Remedy.say(
+                        "simulated Pods can never answer, so the commands let writes pass this server's webhooks unchecked");
+        for (ObjectName each : alike.stream().map(Webhook::configuration).distinct().toList()) {
+            List<String> words = WebhookSkip.kubectl(each.kind(), each.name());
+            remedy = remedy.and(Remedy.of(seen.kubectl(words.toArray(String[]::new))));
+        }
+        if (canStart(webhook)) {
+            return remedy.and(servers.start(webhook.target()));
+        }
+        return seen.cluster().components().contains(Servers.CONTROLLERS)
+                ? remedy.and(
+                        Remedy.mention(
+                                seen,
+                                "a controller that was refused waits up to 17 minutes before it tries again; {} ends that wait",
+                                Command.jarnetes("member", "restart", Servers.CONTROLLERS)))
+                : remedy;
     }
 
     /** On real workers, the webhook's own Pods may be about to start. */

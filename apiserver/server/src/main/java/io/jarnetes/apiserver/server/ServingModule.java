@@ -3,6 +3,10 @@ package io.jarnetes.apiserver.server;
 import dagger.Binds;
 import dagger.Module;
 import dagger.Provides;
+import io.jarnetes.apiserver.server.admission.webhooks.SimulatedWebhooks;
+import io.jarnetes.apiserver.server.admission.webhooks.Webhooks;
+import io.jarnetes.apiserver.server.reviews.ServiceRoutes;
+import io.jarnetes.kubemodel.simulated.WebhookSkip;
 import io.jarnetes.apiserver.server.aggregation.Aggregation;
 import io.jarnetes.apiserver.server.aggregation.FrontProxy;
 import io.jarnetes.apiserver.server.authorization.Attributes;
@@ -130,7 +134,9 @@ interface ServingModule {
 
     /** Serves all other paths in the same way. */
     @Provides
-    static PathMux paths(NonResourcePaths own, Aggregation others) {
+    static PathMux paths(
+            NonResourcePaths own, Aggregation others, Webhooks webhooks, ServiceRoutes routes) {
+        own.addReport(WebhookSkip.REPORT_PATH, new SimulatedWebhooks(webhooks, routes)::report);
         return own.mux().before(others::before);
     }
 

@@ -10,6 +10,9 @@ public final class WebhookSkip {
     /** The flag of kube-apiserver that skips all of them, without its dashes. */
     public static final String FLAG = "skip-simulated-webhooks";
 
+    /** Where the API server lists these webhooks. Only administrators may read it by default. */
+    public static final String REPORT_PATH = "/debug/simulated-webhooks";
+
     private static final String ANNOTATION = "jarnetes.io/skip-webhooks";
 
     private WebhookSkip() {}

@@ -14,6 +14,7 @@ import io.jarnetes.kubemodel.Toleration;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Node;
 import io.jarnetes.kubemodel.objects.Pod;
+import io.jarnetes.kubemodel.simulated.RequiredObject;
 import io.jarnetes.status.Backend;
 import io.jarnetes.status.Backend.State;
 import java.net.URLEncoder;
@@ -24,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -97,6 +99,22 @@ record Backends(Observer observer, String namespace, String service) {
                 .orElseGet(() -> among(workloads, selector, best.stream().findFirst()));
     }
 
+    /** What the Pod that is closest to serving waits for. */
+    List<RequiredObject> missingObjects() {
+        List<Pod> best = new ArrayList<>();
+        findPod(LabelSelector.ofLabels(Trees.at(definition().json(), "spec", "selector")), best);
+        return best.isEmpty() ? List.of() : missingObjects(best.getFirst());
+    }
+
+    private List<RequiredObject> missingObjects(Pod pod) {
+        // A volume may name anything, also what is illegal in a URL.
+        return RequiredObject.of(pod).stream()
+                .filter(each -> each.name().matches("[a-z0-9][a-z0-9.-]*"))
+                .filter(each ->
+                        observer.get(core(each.resource() + "/" + each.name())).code() == 404)
+                .toList();
+    }
+
     /** Leaves the selected Pod that is closest to serving in {@code best}. */
     private Answer findPod(LabelSelector selector, List<Pod> best) {
         String path =
@@ -165,6 +183,24 @@ record Backends(Observer observer, String namespace, String service) {
     private Backend withPod(Workload workload, Pod pod) {
         if (pod.ready()) {
             return new Backend(workload.name(), State.READY, "", blocksEndpoints(), Map.of());
+        }
+        List<RequiredObject> missing = pod.bound() ? missingObjects(pod) : List.of();
+        if (!missing.isEmpty()) {
+            String detail =
+                    missing.stream()
+                            .map(each -> "the " + each.kind() + " " + each.name())
+                            .collect(Collectors.joining(" and ", "its Pod waits for ", ""));
+            boolean simulated =
+                    observer.nodes().stream()
+                            .anyMatch(node ->
+                                    node.name().equals(pod.nodeName())
+                                            && node.labels().containsKey("jarnetes.io/simulated"));
+            return new Backend(
+                    workload.name(),
+                    simulated ? State.LACKS_OBJECTS : State.STUCK,
+                    detail,
+                    false,
+                    Map.of());
         }
         if (pod.bound()) {
             List<String> reasons =

@@ -12,6 +12,7 @@ import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Lease;
 import io.jarnetes.kubemodel.objects.Node;
+import io.jarnetes.kubemodel.simulated.RequiredObject;
 import io.jarnetes.status.ApiFacts;
 import io.jarnetes.status.Backend;
 import io.jarnetes.status.ObjectName;
@@ -188,6 +189,15 @@ record LiveApi(Observer observer, Policy policy) implements ApiFacts {
     }
 
     @Override
+    public boolean isSimulated(String service) {
+        Webhooks live = new Webhooks(observer, policy);
+        return webhooks().stream()
+                .filter(each -> each.target().equals(service))
+                .anyMatch(
+                        each -> live.simulated(each.kind(), each.owner(), each.name()).isPresent());
+    }
+
+    @Override
     public List<Webhook> conversionWebhooks() {
         return new Webhooks(observer, policy).ofCrds();
     }
@@ -197,6 +207,12 @@ record LiveApi(Observer observer, Policy policy) implements ApiFacts {
         String[] names = service.split("/", 2);
         return observer.once(
                 "backend " + service, new Backends(observer, names[0], names[1])::find);
+    }
+
+    @Override
+    public List<RequiredObject> missingObjects(String service) {
+        String[] names = service.split("/", 2);
+        return new Backends(observer, names[0], names[1]).missingObjects();
     }
 
     @Override

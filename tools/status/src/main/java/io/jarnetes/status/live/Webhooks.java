@@ -6,6 +6,7 @@ import io.jarnetes.cluster.network.Answer;
 import io.jarnetes.cluster.observe.Observer;
 import io.jarnetes.cluster.observe.Pages;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.simulated.WebhookSkip;
 import io.jarnetes.net.dial.SocketDialer;
 import io.jarnetes.status.Webhook;
 import io.jarnetes.status.Webhook.Obstacle;
@@ -15,6 +16,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
@@ -52,14 +54,30 @@ record Webhooks(Observer observer, Policy policy) {
             String kind = path.substring(GROUP.length(), path.length() - 1);
             for (ObjectNode configuration : observer.get(path).items()) {
                 for (JsonNode webhook : Trees.items(configuration, "webhooks")) {
+                    String owner = Trees.name(configuration);
+                    Optional<ObjectNode> simulated =
+                            simulated(kind, owner, Trees.text(webhook, "name"));
                     boolean needed =
                             !Trees.text(webhook, "failurePolicy").equals("Ignore")
-                                    && !Trees.items(webhook, "rules").isEmpty();
-                    all.add(check(kind, Trees.name(configuration), webhook, needed));
+                                    && !Trees.items(webhook, "rules").isEmpty()
+                                    && simulated
+                                            .filter(each -> Trees.flag(each, "skipped"))
+                                            .isEmpty();
+                    all.add(check(kind, owner, webhook, needed));
                 }
             }
         }
         return all;
+    }
+
+    /** The API server's entry for an admission webhook whose Pods are simulated. */
+    Optional<ObjectNode> simulated(String kind, String owner, String name) {
+        return observer.get(WebhookSkip.REPORT_PATH).items().stream()
+                .filter(each ->
+                        Trees.text(each, "kind").equals(kind)
+                                && Trees.text(each, "configuration").equals(owner)
+                                && Trees.text(each, "name").equals(name))
+                .findFirst();
     }
 
     List<Webhook> ofCrds() {
@@ -96,12 +114,16 @@ record Webhooks(Observer observer, Policy policy) {
         String url = Trees.text(tree, "clientConfig", "url");
         String namespace = Trees.text(tree, "clientConfig", "service", "namespace");
         String service = Trees.text(tree, "clientConfig", "service", "name");
+        String name = Trees.text(tree, "name");
         Obstacle obstacle = Obstacle.NONE;
         if (needed) {
             obstacle = url.isEmpty() ? checkService(namespace, service) : checkUrl(url);
+            if (obstacle == Obstacle.NONE && simulated(kind, owner, name).isPresent()) {
+                obstacle = Obstacle.SIMULATED;
+            }
         }
         String target = url.isEmpty() ? namespace + "/" + service : url;
-        return new Webhook(kind, owner, Trees.text(tree, "name"), target, obstacle);
+        return new Webhook(kind, owner, name, target, obstacle);
     }
 
     Obstacle checkService(String namespace, String name) {

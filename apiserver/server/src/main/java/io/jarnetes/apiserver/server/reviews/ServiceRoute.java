@@ -48,9 +48,35 @@ record ServiceRoute(
                 listers.find("", "services", namespace, name)
                         .orElseThrow(() ->
                                 new IOException("service " + GoQuote.of(name) + " not found"));
-        if (Trees.text(service, "spec", "type").equals("ExternalName")) {
+        if (isExternal(service)) {
             return nodes.toHost(Trees.text(service, "spec", "externalName"), port).way();
         }
+        List<Endpoint> real = endpoints(service);
+        Endpoint chosen = real.get(random.nextInt(real.size()));
+        return nodes.toPod(
+                chosen.node,
+                new InetSocketAddress(InetAddress.ofLiteral(chosen.address), chosen.port));
+    }
+
+    /** Whether a call would fail because only simulated pods can be behind the Service. */
+    boolean isSimulated() {
+        ObjectNode service = listers.get("", "services", namespace, name).orElse(null);
+        try {
+            if (service != null && !isExternal(service)) {
+                endpoints(service);
+            }
+            return false;
+        } catch (IOException e) {
+            return e instanceof SimulatedServerException;
+        }
+    }
+
+    private static boolean isExternal(ObjectNode service) {
+        return Trees.text(service, "spec", "type").equals("ExternalName");
+    }
+
+    /** Those that may be called; never empty. */
+    private List<Endpoint> endpoints(ObjectNode service) throws IOException {
         String portName = portName(service);
         List<Endpoint> ready = new ArrayList<>();
         for (ObjectNode slice : listers.list("discovery.k8s.io", "endpointslices", namespace)) {
@@ -62,11 +88,7 @@ record ServiceRoute(
         if (ready.isEmpty()) {
             throw noEndpoints(service);
         }
-        List<Endpoint> real = callable(ready);
-        Endpoint chosen = real.get(random.nextInt(real.size()));
-        return nodes.toPod(
-                chosen.node,
-                new InetSocketAddress(InetAddress.ofLiteral(chosen.address), chosen.port));
+        return callable(ready);
     }
 
     /** Upstream's error. It also says if waiting is useless, because the pods run no server. */

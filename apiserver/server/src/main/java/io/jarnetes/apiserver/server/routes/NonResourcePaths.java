@@ -13,6 +13,7 @@ import io.jarnetes.apiserver.server.registry.ServedResources;
 import io.jarnetes.base.compatibility.EffectiveVersion;
 import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.simulated.WebhookSkip;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -72,6 +74,11 @@ public final class NonResourcePaths {
                 .install(mux);
         new OpenApiPaths(openApi, none).install(mux);
         return mux;
+    }
+
+    /** Serves a JSON document that is made anew for each request. */
+    public void addReport(String path, Supplier<JsonNode> report) {
+        mux.handle(path, (request, response) -> json(request, response, report.get(), false));
     }
 
     public PathMux mux() {
@@ -127,6 +134,7 @@ public final class NonResourcePaths {
         paths.remove("/index.html");
         paths.remove("/api/");
         paths.remove(HealthPaths.DAMAGE);
+        paths.remove(WebhookSkip.REPORT_PATH);
         paths.remove("/.well-known/openid-configuration/");
         paths.remove("/openid/v1/jwks/");
         ArrayNode array = Trees.array();

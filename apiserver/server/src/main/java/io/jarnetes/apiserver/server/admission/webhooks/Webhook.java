@@ -61,6 +61,11 @@ record Webhook(
         return webhooks;
     }
 
+    /** The kind of a configuration, as kubectl spells it. */
+    static String kind(boolean mutating) {
+        return (mutating ? "mutating" : "validating") + "webhookconfiguration";
+    }
+
     /** Whether it may be called for a write that stores nothing. */
     boolean allowsDryRun() {
         return HARMLESS.contains(sideEffects);

@@ -107,11 +107,10 @@ record WebhookCall(HookClients clients, TreeCodec codec, boolean skipSimulated) 
 
     /** The command comes last, so that it can be copied up to the end of the line. */
     private static String howToSkip(Webhook webhook, boolean mutating) {
-        String kind = (mutating ? "mutating" : "validating") + "webhookconfiguration";
         return "Starting with --kube-apiserver-arg="
                 + WebhookSkip.FLAG
                 + "=true skips all such webhooks. To skip only this configuration, run: kubectl "
-                + Shell.line(WebhookSkip.kubectl(kind, webhook.configuration()));
+                + Shell.line(WebhookSkip.kubectl(Webhook.kind(mutating), webhook.configuration()));
     }
 
     static HookException failed(Webhook webhook, String why) {

@@ -79,6 +79,10 @@ public final class Webhooks {
                 validating, selected, new WebhookCall(clients, codec, skipSimulated), log);
     }
 
+    List<Webhook> all(boolean mutates) {
+        return (mutates ? mutating : validating).all();
+    }
+
     /** The webhooks that may have to be called for a request. */
     static List<Webhook> current(Catalog<Webhook> configurations, AdmissionAttributes attributes) {
         if (RequestMatcher.isExempt(attributes)) {
