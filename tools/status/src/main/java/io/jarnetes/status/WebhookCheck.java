@@ -149,14 +149,14 @@ final class WebhookCheck {
             remedy = remedy.and(Remedy.of(seen.kubectl(words.toArray(String[]::new))));
         }
         if (canStart(webhook)) {
-            return remedy.and(servers.start(webhook.target()));
+            remedy = remedy.and(servers.start(webhook.target()));
         }
+        Command restart = Command.jarnetes("member", "restart", Servers.CONTROLLERS);
+        String wait =
+                "a controller that was refused waits up to 17 minutes before it tries again; {} ends that wait";
         return seen.cluster().components().contains(Servers.CONTROLLERS)
-                ? remedy.and(
-                        Remedy.mention(
-                                seen,
-                                "a controller that was refused waits up to 17 minutes before it tries again; {} ends that wait",
-                                Command.jarnetes("member", "restart", Servers.CONTROLLERS)))
+                        && !remedy.commands().contains(restart)
+                ? remedy.and(Remedy.mention(seen, wait, restart))
                 : remedy;
     }
 

@@ -51,7 +51,7 @@ record ServiceRoute(
         if (isExternal(service)) {
             return nodes.toHost(Trees.text(service, "spec", "externalName"), port).way();
         }
-        List<Endpoint> real = endpoints(service);
+        List<Endpoint> real = candidates(service);
         Endpoint chosen = real.get(random.nextInt(real.size()));
         return nodes.toPod(
                 chosen.node,
@@ -63,7 +63,7 @@ record ServiceRoute(
         ObjectNode service = listers.get("", "services", namespace, name).orElse(null);
         try {
             if (service != null && !isExternal(service)) {
-                endpoints(service);
+                candidates(service);
             }
             return false;
         } catch (IOException e) {
@@ -75,8 +75,8 @@ record ServiceRoute(
         return Trees.text(service, "spec", "type").equals("ExternalName");
     }
 
-    /** Those that may be called; never empty. */
-    private List<Endpoint> endpoints(ObjectNode service) throws IOException {
+    /** The endpoints that may be called; never empty. */
+    private List<Endpoint> candidates(ObjectNode service) throws IOException {
         String portName = portName(service);
         List<Endpoint> ready = new ArrayList<>();
         for (ObjectNode slice : listers.list("discovery.k8s.io", "endpointslices", namespace)) {
