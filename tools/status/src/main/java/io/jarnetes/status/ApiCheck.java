@@ -87,23 +87,37 @@ record ApiCheck(Evidence seen, Findings found, Servers servers) {
             add(
                     api.service(),
                     api.obstacle(),
-                    start + effect,
+                    () -> asEffects(api, start + effect),
                     () -> remedy(api).finding(seen, Kind.APISERVICE, start + why, List.of(effect)));
         }
     }
 
     /** A server without endpoints is one cause, and all that needs it later becomes an effect. */
-    private void add(String target, Obstacle obstacle, String asEffect, Supplier<Finding> own) {
+    private void add(
+            String target,
+            Obstacle obstacle,
+            Supplier<List<String>> asEffects,
+            Supplier<Finding> own) {
         if (obstacle != Obstacle.NO_ENDPOINTS) {
             found.add(own.get());
             return;
         }
         Finding finding =
                 servers.explanation(target)
-                        .map(earlier -> earlier.withEffects(List.of(asEffect)))
+                        .map(earlier -> earlier.withEffects(asEffects.get()))
                         .orElseGet(own);
         servers.explain(target, finding);
         found.add(finding);
+    }
+
+    /** If nothing starts its server, removing the APIService is the only known way out. */
+    private List<String> asEffects(ApiFacts.DeadApi api, String effect) {
+        List<String> effects = new ArrayList<>(List.of(effect));
+        if (!servers.canStart(api.service(), api.obstacle())) {
+            ObjectName object = new ObjectName("apiservice", "", api.name());
+            effects.addAll(Remedy.offerRemoval(seen, object).sentences());
+        }
+        return effects;
     }
 
     private Remedy remedy(ApiFacts.DeadApi api) {
@@ -138,7 +152,7 @@ record ApiCheck(Evidence seen, Findings found, Servers servers) {
         add(
                 first.target(),
                 first.obstacle(),
-                start + effect,
+                () -> List.of(start + effect),
                 () -> remedy(alike).finding(seen, Kind.CONVERSION_WEBHOOK, cause, List.of(effect)));
     }
 
