@@ -154,6 +154,11 @@ record ServedObject(GroupVersionKind kind, String collection, String name) {
                             path() + "?fieldManager=kubectl",
                             admin("Content-Type", type),
                             body);
+            if (type.equals(APPLY) && reply.body().contains("omits all key fields")) {
+                // As in upstream, only the other patches work once a list item lacks its key.
+                assertThat(reply.status()).isEqualTo(500);
+                continue;
+            }
             assertThat(reply.status()).as("%s: %s", type, reply.body()).isEqualTo(200);
             assertThat(ExtremeValues.json(reply.body()).at("/metadata/labels").has(label))
                     .as(type)

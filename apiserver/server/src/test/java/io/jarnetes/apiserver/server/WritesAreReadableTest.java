@@ -74,6 +74,7 @@ class WritesAreReadableTest {
             Pattern.compile(
                     "\"message\":\"(failed to create typed patch object|failed to convert new object"
                             + "|failed to prune fields: .*failed to convert"
+                            + "|.*(manager for existing fields|typed live object).*omits all key fields"
                             + "|map: .* does not contain declared merge key)");
 
     @TempDir Path dir;
