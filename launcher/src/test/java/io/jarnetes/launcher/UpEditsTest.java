@@ -1,8 +1,8 @@
 package io.jarnetes.launcher;
 
-import static java.util.Map.entry;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.Program;

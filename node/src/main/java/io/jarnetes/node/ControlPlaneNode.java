@@ -1,6 +1,5 @@
 package io.jarnetes.node;
 
-import io.jarnetes.kubemodel.objects.Node;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.log.KlogLog;
@@ -9,6 +8,7 @@ import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.objects.Node;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.node.SimulatedNodesConfig.SimulatedNode;

@@ -1,11 +1,11 @@
 package io.jarnetes.cluster.manifests;
 
 import io.jarnetes.cluster.manifests.RealNode.Fault;
-import java.util.ArrayList;
 import io.jarnetes.kubemodel.Trees;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;

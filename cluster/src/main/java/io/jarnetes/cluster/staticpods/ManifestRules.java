@@ -1,12 +1,12 @@
 package io.jarnetes.cluster.staticpods;
 
-import io.jarnetes.cluster.manifests.RealNode;
 import io.jarnetes.base.Failure;
 import io.jarnetes.cluster.components.CommandLines;
 import io.jarnetes.cluster.directory.MemberData;
 import io.jarnetes.cluster.directory.Policy;
 import io.jarnetes.cluster.manifests.Manifest;
 import io.jarnetes.cluster.manifests.Manifests;
+import io.jarnetes.cluster.manifests.RealNode;
 import io.jarnetes.cluster.members.Survivor;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.text.UserException;

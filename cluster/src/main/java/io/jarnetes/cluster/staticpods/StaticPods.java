@@ -1,6 +1,5 @@
 package io.jarnetes.cluster.staticpods;
 
-import io.jarnetes.cluster.manifests.RealNode;
 import io.jarnetes.base.Failure;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServerTime;
@@ -16,6 +15,7 @@ import io.jarnetes.cluster.manifests.Manifest;
 import io.jarnetes.cluster.manifests.ManifestReview;
 import io.jarnetes.cluster.manifests.ManifestWriter;
 import io.jarnetes.cluster.manifests.Manifests;
+import io.jarnetes.cluster.manifests.RealNode;
 import io.jarnetes.cluster.members.MemberStarts;
 import io.jarnetes.cluster.network.ApiProbe;
 import io.jarnetes.cluster.observe.ComponentHealth;

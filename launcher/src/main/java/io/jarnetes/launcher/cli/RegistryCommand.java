@@ -1,9 +1,5 @@
 package io.jarnetes.launcher.cli;
 
-import io.jarnetes.inspect.values.KeyText;
-import io.jarnetes.inspect.salvage.SalvagedStore;
-import java.util.function.Predicate;
-import java.util.Optional;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.output.Suggestion;
@@ -29,15 +25,19 @@ import io.jarnetes.inspect.registry.Printable;
 import io.jarnetes.inspect.registry.Registry;
 import io.jarnetes.inspect.registry.RegistryOutput;
 import io.jarnetes.inspect.salvage.Marks;
+import io.jarnetes.inspect.salvage.SalvagedStore;
 import io.jarnetes.inspect.usage.Usage;
 import io.jarnetes.inspect.usage.UsageMeter;
+import io.jarnetes.inspect.values.KeyText;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** {@code jarnetes registry}: shows as objects what API servers store in etcd. */
 public final class RegistryCommand extends OwnCommand {

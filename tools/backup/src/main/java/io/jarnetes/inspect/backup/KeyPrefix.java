@@ -1,11 +1,11 @@
 package io.jarnetes.inspect.backup;
 
-import java.util.Comparator;
-import java.util.Optional;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
 import io.jarnetes.inspect.InspectException;
 import io.jarnetes.inspect.values.Prefixes;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /** Chooses the {@code --etcd-prefix} of the API server that wrote a store. */
 public final class KeyPrefix {

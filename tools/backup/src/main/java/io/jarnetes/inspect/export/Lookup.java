@@ -1,6 +1,5 @@
 package io.jarnetes.inspect.export;
 
-import io.jarnetes.inspect.values.Prefixes;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues.Content;
 import io.jarnetes.etcd.ctl.reader.Pair;
 import io.jarnetes.etcd.ctl.reader.ReadException;
@@ -9,6 +8,7 @@ import io.jarnetes.inspect.registry.Registry;
 import io.jarnetes.inspect.salvage.Provenance;
 import io.jarnetes.inspect.salvage.SalvagedStore;
 import io.jarnetes.inspect.values.KeyText;
+import io.jarnetes.inspect.values.Prefixes;
 import io.jarnetes.inspect.values.Ref;
 import java.util.ArrayList;
 import java.util.List;

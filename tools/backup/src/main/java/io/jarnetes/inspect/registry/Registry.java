@@ -1,9 +1,5 @@
 package io.jarnetes.inspect.registry;
 
-import java.util.Optional;
-import java.util.LinkedHashMap;
-import java.util.SequencedMap;
-import java.util.Map;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues.Content;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
@@ -23,8 +19,12 @@ import io.jarnetes.inspect.values.RegistryNames.Place;
 import io.jarnetes.inspect.values.Value;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiFunction;

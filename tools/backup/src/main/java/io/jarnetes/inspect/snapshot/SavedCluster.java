@@ -1,6 +1,5 @@
 package io.jarnetes.inspect.snapshot;
 
-import io.jarnetes.inspect.values.Prefixes;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.base.Failure;
 import io.jarnetes.base.Invocation;
@@ -18,6 +17,7 @@ import io.jarnetes.etcd.ctl.reader.StoreReader;
 import io.jarnetes.etcd.storage.backend.Backend;
 import io.jarnetes.inspect.backup.Backup;
 import io.jarnetes.inspect.backup.Steps;
+import io.jarnetes.inspect.values.Prefixes;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;

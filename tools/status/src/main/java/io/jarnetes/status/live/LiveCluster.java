@@ -1,6 +1,5 @@
 package io.jarnetes.status.live;
 
-import io.jarnetes.cluster.manifests.RealNode;
 import io.jarnetes.cluster.components.CommandLines;
 import io.jarnetes.cluster.components.Switches;
 import io.jarnetes.cluster.directory.DataDirectory;
@@ -17,6 +16,7 @@ import io.jarnetes.cluster.manifests.Manifest;
 import io.jarnetes.cluster.manifests.ManifestReview;
 import io.jarnetes.cluster.manifests.ManifestWriter;
 import io.jarnetes.cluster.manifests.Manifests;
+import io.jarnetes.cluster.manifests.RealNode;
 import io.jarnetes.cluster.network.BindAddress;
 import io.jarnetes.cluster.observe.ComponentHealth;
 import io.jarnetes.cluster.observe.HealthCheck;

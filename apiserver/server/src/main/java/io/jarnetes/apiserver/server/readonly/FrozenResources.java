@@ -1,7 +1,5 @@
 package io.jarnetes.apiserver.server.readonly;
 
-import java.util.ArrayList;
-import java.util.List;
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.schema.GroupVersion;
 import io.jarnetes.apiserver.schema.GroupVersionKind;
@@ -30,6 +28,8 @@ import io.jarnetes.apiserver.server.storage.codec.StorageCodec;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.apiserver.server.storage.codec.VersionConverter;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;

@@ -1,9 +1,5 @@
 package io.jarnetes.apiserver.server.readonly;
 
-import io.jarnetes.kubemodel.syntax.SelectorException;
-import org.jspecify.annotations.Nullable;
-import io.jarnetes.apiserver.server.registry.selectors.FieldSelector;
-import java.util.Optional;
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.readonly.FrozenKeys.Entry;
@@ -13,6 +9,7 @@ import io.jarnetes.apiserver.server.registry.Store;
 import io.jarnetes.apiserver.server.registry.generic.ResourceVersions;
 import io.jarnetes.apiserver.server.registry.generic.Selectors;
 import io.jarnetes.apiserver.server.registry.selectors.FieldLabels;
+import io.jarnetes.apiserver.server.registry.selectors.FieldSelector;
 import io.jarnetes.apiserver.server.storage.ContinueToken;
 import io.jarnetes.apiserver.server.storage.LazyItems;
 import io.jarnetes.apiserver.server.storage.Lister;
@@ -20,11 +17,14 @@ import io.jarnetes.apiserver.server.storage.Listing;
 import io.jarnetes.apiserver.server.storage.ObjectWatch;
 import io.jarnetes.apiserver.server.storage.StoredObject;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
+import io.jarnetes.kubemodel.syntax.SelectorException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the objects of one resource. As in an API server, one that can't be decoded fails each list

@@ -1,14 +1,14 @@
 package io.jarnetes.apiserver.server.readonly;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Counts the keys that can't be shown in full, by resource and cause. For any thread. */
 final class Problems {

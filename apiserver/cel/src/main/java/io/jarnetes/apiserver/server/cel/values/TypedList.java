@@ -1,6 +1,5 @@
 package io.jarnetes.apiserver.server.cel.values;
 
-import java.util.function.IntFunction;
 import io.jarnetes.apiserver.server.cel.types.DeclaredType;
 import io.jarnetes.apiserver.server.cel.types.DeclaredType.Identity;
 import java.util.AbstractList;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.RandomAccess;
+import java.util.function.IntFunction;
 import tools.jackson.databind.node.ArrayNode;
 
 /**
