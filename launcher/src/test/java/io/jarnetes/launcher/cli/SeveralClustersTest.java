@@ -28,14 +28,14 @@ class SeveralClustersTest extends WithEtcd {
                             "ConfigMap", "prices", ",\"data\":{\"of\":\"" + prefix + ".\"}"));
         }
         store("serviceaccounts/namespaces/default", "v1 ServiceAccount", "", "");
+        store("serviceaccounts/namespaces/kube-system", "v1 ServiceAccount", "", "");
+        store("temporal.example/namespaces/default", "temporal.example/v1 Namespace", "", "");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"ls", "get cm/prices", "du", "changes", "export cm/prices"})
     void noCommandChoosesAmongThem(String line) {
-        assertThatThrownBy(() -> registry(line))
-                .hasMessageContaining(ALL)
-                .hasMessageNotContaining("serviceaccounts");
+        assertThatThrownBy(() -> registry(line)).hasMessageEndingWith(ALL);
     }
 
     @Test

@@ -57,13 +57,15 @@ public final class Prefixes {
             // Damage may have taken the landmarks.
             found.addAll(usual);
         }
-        // An object named "default" in a namespace named "namespaces" looks like a landmark.
         List<String> clusters =
                 found.stream()
                         .filter(one ->
                                 found.stream().noneMatch(outer -> one.startsWith(outer + "/"))
-                                        || landmarks.getOrDefault(one, 0) != 1
-                                        || hasNamespace(store, revision, one))
+                                        || isInnerCluster(
+                                                store,
+                                                revision,
+                                                one,
+                                                landmarks.getOrDefault(one, 0)))
                         .sorted(Comparator.comparing(one -> !USUAL.contains(one)))
                         .toList();
         return clusters.isEmpty() ? USUAL.subList(0, 1) : clusters;
@@ -79,10 +81,19 @@ public final class Prefixes {
                 .orElse(USUAL.getFirst());
     }
 
-    private static boolean hasNamespace(StoreReader store, long revision, String prefix) {
+    /**
+     * Objects of the outer cluster can look like landmarks, if their namespace or their custom
+     * resource is named "namespaces".
+     */
+    private static boolean isInnerCluster(
+            StoreReader store, long revision, String prefix, int landmarks) {
         Pair pair = store.get(prefix + LANDMARKS.getFirst(), revision);
         ObjectNode object = pair == null ? null : Value.of(pair, StoredValues.inClear()).object();
-        return object != null && Ref.text(object, "/kind").equals("Namespace");
+        if (object == null) {
+            return landmarks != 1;
+        }
+        return Ref.text(object, "/apiVersion").equals("v1")
+                && Ref.text(object, "/kind").equals("Namespace");
     }
 
     /** The prefixes as a user would type them, for a message. */
