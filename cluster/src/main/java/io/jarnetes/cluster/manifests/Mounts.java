@@ -60,11 +60,11 @@ final class Mounts {
     }
 
     private static List<String> unmounted(Manifest manifest) {
-        // Every container has /dev/stdout and /dev/null.
+        // Every container has these devices.
         return fileFlags(
                 manifest,
                 word ->
-                        !Manifest.valueOf(word).startsWith("/dev/")
+                        !Manifest.valueOf(word).matches("/dev/(null|stdout|stderr)")
                                 && manifest.mounted(Manifest.valueOf(word)).isEmpty());
     }
 

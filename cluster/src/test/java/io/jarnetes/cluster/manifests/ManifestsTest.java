@@ -221,6 +221,7 @@ class ManifestsTest {
         "--v=0, --runtime-config=api/all=true, ''",
         "--v=0, --log-file=/dev/stdout, ''",
         "--v=0, --cert-file=/elsewhere.crt, --cert-file",
+        "--v=0, --cert-file=/dev/shm/etcd.crt, --cert-file",
         "jarnetes/etcd, jarnetes/etc, image",
         "'hostNetwork: true', 'hostNetwork: false', hostNetwork",
         "'priorityClassName: system-node-critical', 'securityContext: {runAsUser: 0}', ''",
