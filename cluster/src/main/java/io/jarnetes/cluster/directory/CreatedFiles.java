@@ -44,7 +44,7 @@ public final class CreatedFiles {
             throw UserException.because("the files created in " + dir + " can't be deleted", e);
         }
         try {
-            // Programs name a new temporary folder, and can't delete it if they are killed.
+            // A caller that has created an empty folder for this start may have been killed since.
             if (found.isEmpty() && !Files.isSymbolicLink(dir)) {
                 Folders.deleteIfEmpty(dir);
             }
@@ -61,7 +61,7 @@ public final class CreatedFiles {
                     String name = String.valueOf(entry.getFileName());
                     return NAMES.matcher(name).matches()
                             || Swap.isStaging(name)
-                            || auditLogs.contains(entry);
+                            || auditLogs.stream().anyMatch(log -> log.startsWith(entry));
                 })
                 .toList();
     }

@@ -2,10 +2,13 @@ package io.jarnetes.cluster.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.launcher.ComponentOptions;
 import io.jarnetes.launcher.UpOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +43,20 @@ class CreatedFilesTest {
             directory.discard();
             assertThat(directory.path().toFile().list()).containsExactly("notes.txt");
         }
+    }
+
+    @Test
+    void anAuditLogGoesWithItsFolder() throws IOException {
+        Path data = dir.resolve("new");
+        CreatedFiles created = new CreatedFiles(data);
+        create(data, "audit/requests.log");
+        String flag = "audit-log-path=" + data.resolve("audit/requests.log");
+        created.delete(
+                UpOptions.usual(data)
+                        .withComponents(
+                                new ComponentOptions(
+                                        false, Map.of("kube-apiserver", List.of(flag)))));
+        assertThat(data).doesNotExist();
     }
 
     @Test
