@@ -18,7 +18,7 @@ docker compose create
 (cd compose/03-etcd-tls && docker compose create)
 lab=compose/06-all-in-one
 kept=("$lab"/jarnetes-{data/snapshots/exam.zip,challenges/first-day/challenge/progress} compose/03-etcd-tls/etcd1/snapshot.db)
-gone=("$lab"/jarnetes-data/{pki/ca.key,night.db} compose/03-etcd-tls/{etcd1/member/snap/db,certs/ca.key})
+gone=("$lab"/jarnetes-data/{pki/{ca.key,former-encryption-config-1.yaml},night.db} compose/03-etcd-tls/{etcd1/member/snap/db,certs/ca.key})
 for file in "${kept[@]}" "${gone[@]}"; do install -D /dev/null "$file"; done
 
 if docker compose run --rm -T start-over --al; then exit 1; fi
@@ -26,7 +26,7 @@ ls "${gone[@]}"
 
 said=$(docker compose run --rm -T start-over)
 [[ $said == *"07-monitoring-database-1 stays"*"08-own stay"*"docker compose down --volumes"* ]]
-ls "${kept[@]}" $lab/jarnetes-data/snapshots/night.db
+ls "${kept[@]}" $lab/jarnetes-data/snapshots/{night.db,.keys/former-encryption-config-1.yaml}
 for file in "${gone[@]}"; do [ ! -e "$file" ]; done
 for name in 06-all-in-one 03-etcd-tls; do
   ours=(--quiet --filter "label=com.docker.compose.project=$name")

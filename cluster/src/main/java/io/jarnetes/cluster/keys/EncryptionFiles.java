@@ -81,6 +81,13 @@ public final class EncryptionFiles {
         return list(pki, name -> name.startsWith(FORMER) && name.endsWith(".yaml"));
     }
 
+    /**
+     * The keys of earlier clusters, which a lab keeps for etcdctl's snapshots when it starts over.
+     */
+    public List<Path> ofEarlierClusters() {
+        return list(snapshots.resolve(".keys"), name -> name.startsWith(FORMER));
+    }
+
     private static List<Path> list(Path folder, Predicate<String> names) {
         try (Stream<Path> files = Folders.list(folder)) {
             return files.filter(file -> names.test(String.valueOf(file.getFileName())))

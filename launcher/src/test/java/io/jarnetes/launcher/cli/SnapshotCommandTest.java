@@ -126,6 +126,17 @@ class SnapshotCommandTest {
     }
 
     @Test
+    void theKeysThatALabHasKeptDecryptAPlainSnapshot() throws Exception {
+        Path kept = Files.createDirectories(ours.resolve("snapshots/.keys"));
+        Files.move(keys(theirs), kept.resolve("former-encryption-config-1.yaml"));
+
+        assertThat(snapshot(ours, "list")).startsWith("no snapshots");
+        snapshot(ours, "restore", plain(theirs));
+
+        assertThat(state()).isEqualTo("theirs");
+    }
+
+    @Test
     void keysComeWithTheFileAndNothingIsLost() throws Exception {
         Path file = top.resolve("class.zip");
         snapshot(theirs, "save", file);

@@ -115,13 +115,16 @@ class ImageScriptsTest {
                 withAStart(
                         """
                         mkdir -p snapshots/mine; touch snapshots/before-start-over-1.zip night.db
+                        mkdir pki; echo key of night.db > pki/former-encryption-config-1.yaml
                         for n in {1..11}; do cluster $n; start &> /tmp/log; done
+                        cat snapshots/.keys/*
                         echo failed > logs/.volume; start
                         grep -o 'jarnetes snapshot restore.*' /tmp/log
                         echo $(cat snapshots/*-12/{.hidden,*/[a-z]*}) $(ls -A . join) $(ls -v snapshots)
                         """);
         assertThat(output.lines())
                 .containsExactly(
+                        "key of night.db",
                         "jarnetes snapshot restore before-start-over-12",
                         "11 11 11 11 .: join logs snapshots join: before-start-over-1.zip"
                                 + " before-start-over-8 before-start-over-9 before-start-over-10"

@@ -78,6 +78,7 @@ public final class EncryptionKeys {
     Optional<Path> find(Path preferred, StoreReader store) {
         List<Path> files = new ArrayList<>(List.of(preferred, usual(), lastUsed()));
         files.addAll(known.copies());
+        files.addAll(known.ofEarlierClusters());
         return files.stream().distinct().filter(file -> decrypts(file, store)).findFirst();
     }
 
