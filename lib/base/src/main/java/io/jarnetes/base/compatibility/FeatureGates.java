@@ -94,7 +94,7 @@ final class FeatureGates {
             Gate gate = gate(name);
             VersionFlags.GatedApi api = apis.get(name);
             if (api != null) {
-                checkApi(name, on, api, warnings);
+                checkApi(name, on, api);
             } else if (name.equals("AllBeta") || (name.equals("AllAlpha") && on)) {
                 // Some beta gates are on and others off, so either value of AllBeta changes some.
                 throw refusal(name, on, "its features can't be switched");
@@ -107,8 +107,14 @@ final class FeatureGates {
         return warnings;
     }
 
-    private void checkApi(
-            String name, boolean on, VersionFlags.GatedApi api, List<String> warnings) {
+    private void checkApi(String name, boolean on, VersionFlags.GatedApi api) {
+        if (on && !api.limit().isEmpty()) {
+            throw refusal(
+                    name,
+                    on,
+                    "--runtime-config alone serves %s, but %s"
+                            .formatted(api.resource(), api.limit()));
+        }
         if (on != api.served() && !(on && gate(name).actual)) {
             throw new IllegalArgumentException(
                     "--%s=%s=%s doesn't switch %s %s in Jarnetes; add --runtime-config=%s, or remove the gate"
@@ -119,11 +125,6 @@ final class FeatureGates {
                                     api.resource(),
                                     on ? "on" : "off",
                                     api.setting()));
-        }
-        if (on && !api.limit().isEmpty()) {
-            warnings.add(
-                    "--%s=%s=true: %s are served, but %s"
-                            .formatted(VersionFlags.GATES, name, api.resource(), api.limit()));
         }
     }
 

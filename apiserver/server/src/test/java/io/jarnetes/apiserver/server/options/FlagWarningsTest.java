@@ -90,12 +90,12 @@ class FlagWarningsTest {
     }
 
     @Test
-    void aGateThatDoesMoreThanServeItsApiSaysWhatIsMissing() throws FlagException {
-        assertThat(
+    void aGateThatDoesMoreThanServeItsApiIsRefused() {
+        assertThatThrownBy(() ->
                         warnings(
                                 "runtime-config=api/beta=true feature-gates=CoordinatedLeaderElection=1"))
-                .containsExactly(
-                        "--feature-gates=CoordinatedLeaderElection=true: leasecandidates are served, but none is elected");
+                .hasMessageContaining(
+                        "--runtime-config alone serves leasecandidates, but none is elected");
     }
 
     @ParameterizedTest
