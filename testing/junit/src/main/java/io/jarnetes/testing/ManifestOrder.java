@@ -4,6 +4,7 @@ import io.jarnetes.testing.Manifests.Manifest;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Orders loaded objects, so that each comes after those that it needs. */
@@ -26,10 +27,15 @@ final class ManifestOrder {
         List<Manifest> ordered = new ArrayList<>();
         int fixed = 0;
         for (Manifest manifest : all) {
-            if (!manifest.isAdmission()) {
+            int user = firstUser(manifest, ordered.subList(0, fixed));
+            if (user >= 0) {
+                ordered.add(user, manifest);
+                fixed++;
+            } else if (!manifest.isAdmission()) {
                 ordered.add(manifest);
             } else {
-                // The user has chosen which objects this one checks, so none may move past it.
+                // The user has chosen which objects this one checks. Only a CRD or Namespace that
+                // an earlier object needs may move past it.
                 sortFrom(fixed, ordered);
                 ordered.add(manifest);
                 fixed = ordered.size();
@@ -37,6 +43,24 @@ final class ManifestOrder {
         }
         sortFrom(fixed, ordered);
         return ordered;
+    }
+
+    /** The index of the first object that needs this CRD or Namespace; otherwise -1. */
+    private static int firstUser(Manifest manifest, List<Manifest> earlier) {
+        if (stage(manifest) != Stage.DEFINITIONS) {
+            return -1;
+        }
+        return IntStream.range(0, earlier.size())
+                .filter(i -> needs(earlier.get(i).object(), manifest.object()))
+                .findFirst()
+                .orElse(-1);
+    }
+
+    private static boolean needs(Tree object, Tree definition) {
+        Tree spec = definition.at("spec");
+        return definition.groupKind().equals("Namespace")
+                ? object.namespace().equals(definition.text("metadata", "name"))
+                : object.groupKind().equals(spec.text("group") + "/" + spec.text("names", "kind"));
     }
 
     private static void sortFrom(int first, List<Manifest> list) {

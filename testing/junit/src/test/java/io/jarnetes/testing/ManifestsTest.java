@@ -191,6 +191,31 @@ class ManifestsTest {
                 .containsExactly("Pod a", "Check a", "Pod b");
     }
 
+    @Test
+    void onlyADefinitionThatAnEarlierObjectNeedsMovesPastAWebhook() throws IOException {
+        String file =
+                """
+                apiVersion: v1
+                kind: List
+                items:
+                - {apiVersion: a.org/v1, kind: Toy, metadata: {name: a, namespace: used}}
+                - {apiVersion: admissionregistration.k8s.io/v1, kind: Check, metadata: {name: a}}
+                - {apiVersion: v1, kind: Namespace, metadata: {name: checked}}
+                - {apiVersion: v1, kind: Namespace, metadata: {name: used}}
+                - apiVersion: apiextensions.k8s.io/v1
+                  kind: CustomResourceDefinition
+                  metadata: {name: toys.a.org}
+                  spec: {group: a.org, names: {kind: Toy}}
+                """;
+        assertThat(titles(write("a.yaml", file), null))
+                .containsExactly(
+                        "Namespace used",
+                        "CustomResourceDefinition toys.a.org",
+                        "Toy used/a",
+                        "Check a",
+                        "Namespace checked");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
