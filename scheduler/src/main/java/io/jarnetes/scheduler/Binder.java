@@ -12,6 +12,7 @@ import io.jarnetes.kubemodel.parts.PodResourceClaim;
 import io.jarnetes.scheduler.framework.PodInfo;
 import java.time.Duration;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -39,16 +40,29 @@ final class Binder {
     /**
      * Reserves allocated ResourceClaims for a pod, so that their devices aren't given back.
      *
-     * @throws ApiException if a claim has changed since it was read
+     * @throws ApiException if a claim's devices have changed since it was read
      */
     void reserve(Pod pod, List<KubeObject> claims) {
         for (KubeObject claim : claims) {
             if (!PodResourceClaim.isReserved(claim, pod)) {
-                ObjectNode status = claim.copyOfStatus();
-                Trees.children(status, "reservedFor")
-                        .add(Json.of("resource", "pods", "name", pod.name(), "uid", pod.uid()));
-                client.updateStatus(Resource.RESOURCE_CLAIMS, claim, status);
+                addConsumer(claim, pod);
             }
+        }
+    }
+
+    /** One at a time and with a new read, or pods that share a claim would get conflicts. */
+    private synchronized void addConsumer(KubeObject known, Pod pod) {
+        JsonNode devices = known.at("status", "allocation");
+        KubeObject claim =
+                client.find(Resource.RESOURCE_CLAIMS, known.namespace(), known.name())
+                        .filter(now -> now.uid().equals(known.uid()) && !now.deleting())
+                        .filter(now -> now.at("status", "allocation").equals(devices))
+                        .orElse(known);
+        if (!PodResourceClaim.isReserved(claim, pod)) {
+            ObjectNode status = claim.copyOfStatus();
+            Trees.children(status, "reservedFor")
+                    .add(Json.of("resource", "pods", "name", pod.name(), "uid", pod.uid()));
+            client.updateStatus(Resource.RESOURCE_CLAIMS, claim, status);
         }
     }
 

@@ -198,6 +198,18 @@ class WakeUpTest {
     }
 
     @Test
+    void podsThatShareAResourceClaimGetNoConflicts() {
+        for (int i = 0; i < 20; i++) {
+            world.pod("p" + i, "1m", ", resourceClaims: [{name: gpu, resourceClaimName: c}]");
+        }
+        world.settle();
+        resourceClaim("name: c");
+        assertThat(world.get(Resource.RESOURCE_CLAIMS, "c").at("status", "reservedFor"))
+                .hasSize(20);
+        assertThat(world.told("FailedScheduling")).isFalse();
+    }
+
+    @Test
     void aResourceClaimThatIsBeingDeletedDoesNotCount() {
         resourceClaim("name: c, finalizers: [a/b], deletionTimestamp: '2026-01-01T00:00:00Z'");
         waiting("1", ", resourceClaims: [{name: gpu, resourceClaimName: c}]");
