@@ -105,7 +105,10 @@ final class References {
                         volumesOf(container).stream()
                                 .filter(volume -> !volume.name().startsWith(TOKEN_VOLUME))
                                 .flatMap(volume ->
-                                        claim(container, volume).or(() -> files(volume)).stream()))
+                                        claim(container, volume)
+                                                .or(() -> driver(volume))
+                                                .or(() -> files(volume))
+                                                .stream()))
                 .distinct()
                 .toList();
     }
@@ -141,6 +144,18 @@ final class References {
                 .map(found ->
                         "MountVolume.NodeAffinity check failed for volume %s : no matching NodeSelectorTerms"
                                 .formatted(GoQuote.of(found.name())));
+    }
+
+    /**
+     * No driver runs here. One counts as registered if it has a CSIDriver, as inline volumes need.
+     */
+    private Optional<String> driver(PodVolume volume) {
+        String driver = Trees.text(volume.tree(), "csi", "driver");
+        return driver.isEmpty() || find(Resource.CSI_DRIVERS, driver).isPresent()
+                ? Optional.empty()
+                : Optional.of(
+                        "MountVolume.SetUp failed for volume %s : kubernetes.io/csi: mounter.SetUpAt failed to get CSI client: driver name %s not found in the list of registered CSI drivers"
+                                .formatted(GoQuote.of(volume.name()), driver));
     }
 
     private static Optional<String> unprocessed(PodVolume volume, String why) {

@@ -82,6 +82,9 @@ class RunTimeTest {
                     /bim/sleep 5 ¦ 1 ¦ 0 ¦ ¦ the command "/bim/sleep"
                     false || exit 3 ¦ 1 ¦ 0 ¦ ¦ its shell script
                     if up; then exit 1; fi ¦ 1 ¦ 0 ¦ ¦ its shell script
+                    for i in 1 2; do work; done; exit 3 ¦ 1 ¦ 3 ¦ ¦ its shell script
+                    if up; then exit 0; fi; exit 1 ¦ 1 ¦ 0 ¦ ¦ its shell script
+                    up || down # then; exit 1 ¦ 1 ¦ 0 ¦ ¦ its shell script
                     echo "a ¦ 1 ¦ 0 ¦ ¦ its shell script
                     while true; do up && break; done ¦ 1 ¦ 0 ¦ ¦ its shell script
                     i=0; while true; do echo $i; sleep 1; done ¦ ¦ 0 ¦ ¦ its endless loop

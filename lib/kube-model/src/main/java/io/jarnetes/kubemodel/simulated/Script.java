@@ -31,6 +31,11 @@ public final class Script {
             Pattern.compile("(?m)(^|;|&&) *while +(true|:|sleep +\\w+) *[;\n]\\s*do\\b");
     private static final Pattern REDIRECTION = Pattern.compile("[<>]++(?! ?/dev/null)");
     private static final Pattern WAY_OUT = Pattern.compile("\\b(break|exit|exec|kill|done *&)");
+    private static final Pattern EXIT = Pattern.compile("exit +(\\d{1,9})");
+
+    /** What may end a script early, or keep its last command from running. */
+    private static final Pattern AVOIDS_LAST =
+            Pattern.compile("\\b(exit|exec|return|trap)\\b|<<|#[^#\n]*+\\z|[|&\\\\]\\s*+\\z");
 
     /** A line that the script prints, so long after its start. */
     public record Output(Duration after, String text) {}
@@ -129,6 +134,7 @@ public final class Script {
         if (commands == null) {
             loops = LOOP.matcher(script).find() && !WAY_OUT.matcher(script).find();
             unknown(loops ? "its endless loop" : "its shell script");
+            exitCode = lastExit(script.strip());
             return;
         }
         for (int i = 0; i < commands.size() && !ended; i++) {
@@ -144,6 +150,15 @@ public final class Script {
             boolean tested = i + 1 < commands.size() && commands.get(i + 1).conditional();
             ended |= stopsAtErrors && exitCode != 0 && !tested;
         }
+    }
+
+    /** The code of a final {@code exit} that no branch of the script can avoid; otherwise 0. */
+    private static int lastExit(String script) {
+        int last = Math.max(script.lastIndexOf(';'), script.lastIndexOf('\n')) + 1;
+        Matcher exit = EXIT.matcher(script.substring(last).strip());
+        return exit.matches() && !AVOIDS_LAST.matcher(script.substring(0, last)).find()
+                ? Integer.parseInt(exit.group(1)) % 256
+                : 0;
     }
 
     private void builtIn(Command command) {
