@@ -121,10 +121,10 @@ class OldDataTest {
                 token=$(jq -r 'select(.kind == "Secret").data.token // empty | @base64d' objects.jsonl)
                 server=$(kubectl config view -o jsonpath={..server})
                 KUBECONFIG=none kubectl -s "$server" --certificate-authority jarnetes-data/pki/ca.crt \\
-                  --token "$token" -n shop get\s\
+                  --token "$token" -n shop get\
                 """;
-        assertThat(type(clerk + "configmap prices -o jsonpath={.data.tea}")).isEqualTo("3");
-        assertThat(type(clerk + "secret door || true")).contains("Forbidden", "shop:clerk");
+        assertThat(type(clerk + " configmap prices -o jsonpath={.data.tea}")).isEqualTo("3");
+        assertThat(type(clerk + " secret door || true")).contains("Forbidden", "shop:clerk");
     }
 
     /** etcd grew from three static Pods to five, and the API server's manifest was edited. */
