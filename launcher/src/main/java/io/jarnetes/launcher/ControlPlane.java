@@ -1,10 +1,15 @@
 package io.jarnetes.launcher;
 
+import io.jarnetes.cluster.control.Request;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.spec.Host;
+import io.jarnetes.cluster.state.ComponentStatus;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.cluster.up.ClusterSetup;
 import io.jarnetes.cluster.up.RunningCluster;
 import io.jarnetes.cluster.up.StartPlan;
+import io.jarnetes.kubemodel.simulated.WorkerAdvice;
 import io.jarnetes.launcher.cli.UpTools;
-import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.testhost.TestControls;
 import java.nio.file.Path;
@@ -46,13 +51,15 @@ public final class ControlPlane implements AutoCloseable {
      *     left running, and a first start leaves no incomplete files
      */
     public static ControlPlane start(UpOptions options, Progress progress) {
-        StartPlan plan = new StartPlan(options, UpTools.of(options.dataDir(), null));
+        ClusterSpec spec = options.spec().with(draft -> draft.host = Host.PROGRAM);
+        StartPlan plan = new StartPlan(spec, UpTools.of(spec, null, WorkerAdvice.LAB));
         return new ControlPlane(ClusterSetup.start(plan, progress, new CompletableFuture<>()));
     }
 
     /**
      * Completes with one sentence when a component has ended for a reason that a restart can't
      * correct, such as a full disk or damaged data. The other components run until {@link #close}.
+     * If the data directory is deleted or moved, it completes too, and all of them stop.
      */
     public CompletableFuture<String> failed() {
         return cluster.failed();
@@ -60,7 +67,7 @@ public final class ControlPlane implements AutoCloseable {
 
     /** All components, each after those that it depends on. */
     public List<ComponentStatus> components() {
-        return cluster.components();
+        return cluster.control().components().statuses();
     }
 
     /**
@@ -71,7 +78,7 @@ public final class ControlPlane implements AutoCloseable {
      * @throws UserException if there is no such component, or if it doesn't stop
      */
     public void stopComponent(String name) {
-        cluster.stopComponent(name);
+        cluster.control().execute(Request.stop(name));
     }
 
     /**
@@ -82,12 +89,12 @@ public final class ControlPlane implements AutoCloseable {
      * @throws UserException if there is no such component
      */
     public void startComponent(String name) {
-        cluster.startComponent(name);
+        cluster.control().execute(Request.start(name));
     }
 
     /** The API server's URL. */
     public String apiServer() {
-        return cluster.apiServer();
+        return cluster.lines().apiserverUrl();
     }
 
     /** The administrator's kubeconfig, with a key that every client can read. */
@@ -97,7 +104,7 @@ public final class ControlPlane implements AutoCloseable {
 
     /** The client URLs of etcd's members. */
     public List<String> etcdEndpoints() {
-        return cluster.etcdEndpoints();
+        return cluster.lines().etcdEndpoints();
     }
 
     /**
@@ -109,7 +116,7 @@ public final class ControlPlane implements AutoCloseable {
 
     /** Whether etcd speaks plain HTTP. */
     public boolean insecureEtcd() {
-        return cluster.insecureEtcd();
+        return cluster.spec().insecureEtcd();
     }
 
     /**

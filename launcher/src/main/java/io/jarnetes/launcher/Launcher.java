@@ -2,18 +2,20 @@ package io.jarnetes.launcher;
 
 import io.jarnetes.base.HeapKeeper;
 import io.jarnetes.base.Invocation;
+import io.jarnetes.base.Load;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.log.JavaLogs;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.challenges.files.CurrentChallenge;
 import io.jarnetes.cluster.text.CommandName;
 import io.jarnetes.cluster.text.TextEncoding;
+import io.jarnetes.cluster.text.UserException;
+import io.jarnetes.cluster.timeout.StopSignal;
 import io.jarnetes.inspect.InspectException;
 import io.jarnetes.launcher.cli.CommandLine;
 import io.jarnetes.launcher.cli.Help;
 import io.jarnetes.launcher.install.Installation;
 import io.jarnetes.launcher.install.TrainingProcess;
-import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Platform;
 import io.jarnetes.pki.PkiException;
 import io.jarnetes.text.pem.TlsException;
@@ -30,6 +32,9 @@ import sun.misc.Signal;
  */
 public final class Launcher {
 
+    /** A shell adds the number of the signal that has ended a program to this. */
+    private static final int SIGNALLED = 128;
+
     private Launcher() {}
 
     /** Runs the program that the first word names and exits with its status. */
@@ -45,7 +50,7 @@ public final class Launcher {
         // nohup.
         for (String name : List.of("TERM", "INT", "HUP")) {
             try {
-                Signal.handle(new Signal(name), signal -> stop.complete(null));
+                Signal.handle(new Signal(name), signal -> interrupted(words, stop, signal));
             } catch (IllegalArgumentException e) {
                 // Windows has no SIGHUP.
             }
@@ -60,6 +65,18 @@ public final class Launcher {
         System.err.flush();
         // Ends the process even if libraries have left non-daemon threads running.
         Runtime.getRuntime().halt(status);
+    }
+
+    /** A command that doesn't end by itself, such as one that waits for an answer, is cut short. */
+    private static void interrupted(
+            List<String> words, CompletableFuture<Void> stop, Signal signal) {
+        stop.complete(null);
+        CommandLine.of(words)
+                .graceAfterSignal()
+                .ifPresent(grace -> {
+                    new StopSignal().pause(Load.stretch(grace));
+                    Runtime.getRuntime().halt(SIGNALLED + signal.getNumber());
+                });
     }
 
     static void prepareProcess(List<String> words) {

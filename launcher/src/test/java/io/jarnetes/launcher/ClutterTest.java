@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.Logs;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.spec.ComponentOptions;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.launcher.cli.SnapshotCommand;
 import java.io.IOException;
@@ -42,9 +44,10 @@ class ClutterTest {
     @Test
     void aClusterStartsAndIsRestored() throws Exception {
         UpOptions options =
-                UpOptions.ephemeral(dir)
-                        .withMembers(1)
-                        .withComponents(new ComponentOptions(true, Map.of()));
+                new UpOptions(
+                        ClusterSpec.ephemeral(dir)
+                                .withMembers(1)
+                                .withComponents(new ComponentOptions(true, Map.of(), true)));
         litter();
         ControlPlane.start(options, Progress.silent()).close();
         snapshot("save", "one");

@@ -7,7 +7,9 @@ import io.jarnetes.cluster.network.ApiProbe;
 import io.jarnetes.cluster.observe.ComponentHealth;
 import io.jarnetes.cluster.observe.HealthCheck;
 import io.jarnetes.cluster.observe.Observer;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.spec.ComponentOptions;
+import io.jarnetes.cluster.text.UserException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -26,9 +28,10 @@ class ComponentOptionsTest {
 
     private ControlPlane start(boolean apiOnly, Map<String, List<String>> args) {
         UpOptions options =
-                UpOptions.ephemeral(dir)
-                        .withMembers(1)
-                        .withComponents(new ComponentOptions(apiOnly, args));
+                new UpOptions(
+                        ClusterSpec.ephemeral(dir)
+                                .withMembers(1)
+                                .withComponents(new ComponentOptions(apiOnly, args, true)));
         return ControlPlane.start(options, Progress.silent());
     }
 
@@ -81,7 +84,7 @@ class ComponentOptionsTest {
     void readinessWaitsForAccountsOnlyIfTheirControllerRuns(String controllers, boolean runs) {
         Map<String, List<String>> args =
                 Map.of("kube-controller-manager", List.of("controllers=" + controllers));
-        assertThat(new ComponentOptions(false, args).createsAccounts()).isEqualTo(runs);
+        assertThat(new ComponentOptions(false, args, true).createsAccounts()).isEqualTo(runs);
     }
 
     private static List<ComponentHealth> healthOf(Path dataDir) {

@@ -5,14 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.DirectoryLock;
-import io.jarnetes.cluster.directory.ProcessId;
-import io.jarnetes.cluster.directory.Remembered;
+import io.jarnetes.cluster.directory.StateWriter;
+import io.jarnetes.cluster.state.ClusterState;
+import io.jarnetes.cluster.state.Event;
+import io.jarnetes.cluster.state.ProcessId;
 import io.jarnetes.launcher.cli.EnvCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -40,7 +41,10 @@ class DataDirectoryTest {
             // Even if the file were left behind, `env` wouldn't trust it.
             Files.writeString(dir.resolve("jarnetes.env"), STALE);
             assertThatThrownBy(this::env).hasMessageContaining("isn't ready yet");
-            directory.ready("export KUBECONFIG=/new\n");
+            StateWriter state = directory.begin(_ -> {});
+            state.apply(
+                    new Event.Launched(new ClusterState.Access("export KUBECONFIG=/new\n", 1, "")));
+            state.apply(new Event.BecameReady());
             assertThat(env().output()).isEqualTo("export KUBECONFIG=/new\n");
         }
         assertThatThrownBy(this::env).hasMessageStartingWith("no control plane is ready on");
@@ -71,41 +75,6 @@ class DataDirectoryTest {
 
     private static String mode(Path file) throws IOException {
         return PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
-    }
-
-    @Test
-    void propertiesOfAnEarlierVersionAreEnough() throws IOException {
-        Files.writeString(
-                dir.resolve("jarnetes.properties"),
-                "members=1\netcd-peer-ports=12345\ninsecure-etcd=true\nlease-identity=host_1\n");
-        Remembered remembered = Remembered.read(dir);
-        assertThat(remembered.identity()).isEqualTo("host_1");
-        assertThat(remembered.process().handle()).isEmpty();
-        assertThat(remembered.lastStart())
-                .isEqualTo(
-                        new UpOptions(
-                                dir,
-                                1,
-                                2,
-                                "127.0.0.1",
-                                6443,
-                                List.of(2379),
-                                List.of(12345),
-                                10257,
-                                10259,
-                                true,
-                                "application/json",
-                                0));
-    }
-
-    @Test
-    void damagedPropertiesAreNamed() throws IOException {
-        Files.writeString(dir.resolve("jarnetes.properties"), "members=three\n");
-        assertThatThrownBy(() -> Remembered.read(dir).members())
-                .hasMessage(
-                        dir.resolve("jarnetes.properties")
-                                + " has members=three, which isn't a number:"
-                                + " correct it there");
     }
 
     /** A file in the path stands for another user's directory, which root could read. */

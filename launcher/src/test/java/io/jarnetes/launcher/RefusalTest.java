@@ -8,11 +8,12 @@ import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.keys.ClusterPki;
 import io.jarnetes.cluster.manifests.ManifestWriter;
 import io.jarnetes.cluster.manifests.Manifests;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.cluster.up.Prepared;
 import io.jarnetes.launcher.cli.EnvCommand;
 import io.jarnetes.launcher.cli.PkiCommand;
 import io.jarnetes.launcher.cli.UpCommand;
-import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Folders;
 import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.pki.Profiles;
@@ -58,7 +59,7 @@ class RefusalTest {
     }
 
     /** Fills a data directory as a start does. */
-    private static void prepare(UpOptions options) {
+    private static void prepare(ClusterSpec options) {
         try (DataDirectory directory = DataDirectory.open(options.dataDir())) {
             Prepared.cluster(directory, options);
         }
@@ -111,11 +112,11 @@ class RefusalTest {
     @Test
     void aPortThatTheClusterKeeps() throws Exception {
         Path data = dir.resolve("data");
-        prepare(UpOptions.ephemeral(data).withMembers(1).withNodes(0));
-        String before = Files.readString(data.resolve("jarnetes.properties"));
+        prepare(ClusterSpec.ephemeral(data).withMembers(1).withNodes(0));
+        String before = Files.readString(data.resolve("jarnetes.json"));
         int kept;
         try (DataDirectory directory = DataDirectory.open(data)) {
-            kept = directory.slots().getFirst().peerPort();
+            kept = directory.remembered().slots().getFirst().peerPort();
         }
         try (ServerSocket socket = new ServerSocket()) {
             socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), kept));
@@ -131,7 +132,7 @@ class RefusalTest {
                                     .formatted(kept));
         }
         assertThat(data.resolve("pki/admin.crt")).exists();
-        assertThat(Files.readString(data.resolve("jarnetes.properties"))).isEqualTo(before);
+        assertThat(Files.readString(data.resolve("jarnetes.json"))).isEqualTo(before);
     }
 
     @Test
@@ -151,7 +152,7 @@ class RefusalTest {
 
     @Test
     void aDirectoryOfAnotherCluster() throws Exception {
-        UpOptions one = UpOptions.ephemeral(dir.resolve("data")).withMembers(1).withNodes(0);
+        ClusterSpec one = ClusterSpec.ephemeral(dir.resolve("data")).withMembers(1).withNodes(0);
         prepare(one);
         assertThat(
                         refusal(
@@ -188,7 +189,7 @@ class RefusalTest {
                                 new UpCommand(),
                                 "--ephemeral-ports",
                                 "--data-dir=" + member.getParent()))
-                .contains("holds member and no jarnetes.properties");
+                .contains("holds member and no jarnetes.json");
         assertThat(Files.list(dir.resolve("default.etcd"))).containsExactly(member);
     }
 
@@ -197,7 +198,7 @@ class RefusalTest {
         // During this first start, the last certificate file can't be written.
         Path data = dir.resolve("data");
         Files.createDirectories(data.resolve("logs"));
-        UpOptions options = UpOptions.ephemeral(data).withMembers(1).withNodes(0);
+        ClusterSpec options = ClusterSpec.ephemeral(data).withMembers(1).withNodes(0);
         try (DataDirectory directory = DataDirectory.open(data)) {
             directory.check(options);
             Files.createDirectories(data.resolve("pki/etcd"));
@@ -267,7 +268,7 @@ class RefusalTest {
 
     @Test
     void anExpiredCertificateFailsAJavaStartButAnUnusedFileDoesNot() throws Exception {
-        UpOptions options = UpOptions.ephemeral(dir).withMembers(1);
+        ClusterSpec options = ClusterSpec.ephemeral(dir).withMembers(1);
         prepare(options);
         ClusterPki cluster = ClusterPki.ofLastStart(dir);
         Files.writeString(cluster.directory().certificate("node-0"), "hello");
@@ -277,14 +278,15 @@ class RefusalTest {
         Clock past = Clock.fixed(Instant.EPOCH, ZoneOffset.UTC);
         new PkiDirectory(dir.resolve("pki"), past, new SecureRandom())
                 .addNames(Profiles.kubeApiServer(List.of()), Duration.ofDays(1));
-        assertThatThrownBy(() -> ControlPlane.start(options, Progress.silent()).close())
+        assertThatThrownBy(
+                        () -> ControlPlane.start(new UpOptions(options), Progress.silent()).close())
                 .hasMessageContainingAll(
                         "kube-api-server.crt expired on", "; run `jarnetes pki repair");
     }
 
     @Test
     void manifestsWithoutTheirStateFolder() throws Exception {
-        prepare(UpOptions.ephemeral(dir));
+        prepare(ClusterSpec.ephemeral(dir));
         new ManifestWriter(new Manifests(dir)).update("etcd-1", "etcd", List.of());
         Folders.delete(dir.resolve("static-pods"));
         assertThat(refusal(new UpCommand(), "--ephemeral-ports", "--data-dir=" + dir))

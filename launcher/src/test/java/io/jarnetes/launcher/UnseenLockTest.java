@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.DirectoryLock;
-import io.jarnetes.cluster.directory.ProcessId;
+import io.jarnetes.cluster.directory.StateFile;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.spec.ComponentOptions;
+import io.jarnetes.cluster.state.ProcessId;
 import io.jarnetes.launcher.cli.EnvCommand;
 import io.jarnetes.launcher.cli.PkiCommand;
 import io.jarnetes.launcher.cli.SnapshotCommand;
@@ -46,7 +49,7 @@ class UnseenLockTest {
         try (DataDirectory _ = DataDirectory.open(dir)) {
             hideLock();
             assertThatThrownBy(() -> DataDirectory.open(dir)).hasMessageContaining("is in use");
-            assertThat(DirectoryLock.isReady(dir)).isFalse();
+            assertThat(StateFile.isReady(dir)).isFalse();
             Files.copy(holder, other.resolve("jarnetes.holder"));
             assertThat(DirectoryLock.isHeld(other)).isFalse();
         }
@@ -62,9 +65,10 @@ class UnseenLockTest {
     @Tag("slow")
     void aClusterInAContainerIsFoundByItsPorts() throws Exception {
         UpOptions options =
-                UpOptions.ephemeral(dir)
-                        .withMembers(1)
-                        .withComponents(new ComponentOptions(true, Map.of()));
+                new UpOptions(
+                        ClusterSpec.ephemeral(dir)
+                                .withMembers(1)
+                                .withComponents(new ComponentOptions(true, Map.of(), true)));
         String flag = "--data-dir=" + dir;
         try (ControlPlane cluster = ControlPlane.start(options, Progress.silent())) {
             hideLock();
@@ -77,7 +81,7 @@ class UnseenLockTest {
 
             // A crashed cluster that had the same ports.
             Commands.run(new PkiCommand(), "init", "--out=" + other.resolve("pki"));
-            Files.copy(dir.resolve("jarnetes.properties"), other.resolve("jarnetes.properties"));
+            Files.copy(dir.resolve("jarnetes.json"), other.resolve("jarnetes.json"));
             holdFromContainer(other);
             assertThat(DirectoryLock.isHeld(other)).isFalse();
 

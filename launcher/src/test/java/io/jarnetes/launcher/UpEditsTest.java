@@ -10,6 +10,10 @@ import io.jarnetes.cluster.manifests.ManifestReview;
 import io.jarnetes.cluster.manifests.Manifests;
 import io.jarnetes.cluster.network.ApiProbe;
 import io.jarnetes.cluster.observe.Observer;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.spec.ComponentOptions;
+import io.jarnetes.cluster.state.ComponentStatus;
+import io.jarnetes.cluster.state.ComponentStatus.State;
 import io.jarnetes.cluster.up.ClusterSetup;
 import io.jarnetes.cluster.up.RunningCluster;
 import io.jarnetes.cluster.up.StartPlan;
@@ -18,7 +22,6 @@ import io.jarnetes.etcd.ctl.etcdutl.EtcdutlProgram;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.objects.Pod;
 import io.jarnetes.kubemodel.simulated.WorkerAdvice;
-import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.launcher.cli.UpTools;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.manifests.Edit;
@@ -100,20 +103,12 @@ class UpEditsTest {
         manifests = new Manifests(dir);
         Map<String, List<String>> args =
                 Map.of("kube-scheduler", ELECTION, "kube-controller-manager", ELECTION);
-        UpOptions options =
-                UpOptions.ephemeral(dir)
+        ClusterSpec spec =
+                ClusterSpec.ephemeral(dir)
                         .withMembers(1)
-                        .withComponents(new ComponentOptions(false, args, true));
-        StartPlan plan =
-                new StartPlan(
-                        options,
-                        List.of(),
-                        UpTools.of(dir, null),
-                        true,
-                        false,
-                        WorkerAdvice.LAB,
-                        null,
-                        null);
+                        .withComponents(new ComponentOptions(false, args, true))
+                        .with(draft -> draft.staticPods = true);
+        StartPlan plan = new StartPlan(spec, UpTools.of(spec, null, WorkerAdvice.LAB));
         Progress progress =
                 new Progress() {
                     @Override
@@ -201,7 +196,7 @@ class UpEditsTest {
                 }
             }
             saved = files.keySet();
-            Objects.requireNonNull(cluster.parts().staticPods()).awaitEdits();
+            Objects.requireNonNull(cluster.staticPods()).awaitEdits();
             Instant since = Instant.now();
             Eventually.until(
                     edit.name(),
@@ -216,7 +211,10 @@ class UpEditsTest {
     }
 
     private void checkWhatIsSaid(Edit edit, Set<String> files) {
-        List<String> components = cluster.components().stream().map(ComponentStatus::name).toList();
+        List<String> components =
+                cluster.control().components().statuses().stream()
+                        .map(ComponentStatus::name)
+                        .toList();
         List<String> warnings =
                 new ManifestReview(manifests)
                         .warnings(manifests.files(), components).stream()
@@ -254,7 +252,7 @@ class UpEditsTest {
     }
 
     private Optional<ComponentStatus> status(Edit edit) {
-        return cluster.components().stream()
+        return cluster.control().components().statuses().stream()
                 .filter(each -> each.name().equals(component(edit)))
                 .findFirst();
     }

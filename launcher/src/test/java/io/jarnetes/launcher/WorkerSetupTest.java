@@ -7,10 +7,12 @@ import io.jarnetes.cluster.components.CommandLines;
 import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.Ports;
 import io.jarnetes.cluster.directory.Remembered;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.spec.WorkerOptions;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.cluster.up.Prepared;
 import io.jarnetes.launcher.cli.PkiCommand;
 import io.jarnetes.launcher.cli.UpCommand;
-import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.pki.JoinFiles;
 import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.pki.Profiles;
@@ -31,25 +33,22 @@ class WorkerSetupTest {
 
     @TempDir Path dir;
 
-    private UpOptions external(String address) {
-        return new UpOptions(
-                        dir,
-                        1,
-                        0,
-                        "0.0.0.0",
-                        0,
-                        List.of(),
-                        List.of(),
-                        0,
-                        0,
-                        false,
-                        "application/json",
-                        0)
+    private ClusterSpec external(String address) {
+        return ClusterSpec.ephemeral(dir)
+                .withMembers(1)
+                .with(draft -> draft.bindAddress = "0.0.0.0")
                 .withWorkers(
-                        new WorkerOptions(address, address, List.of("pi=192.0.2.9"), 0, "", false));
+                        new WorkerOptions(
+                                address,
+                                address,
+                                List.of("pi=192.0.2.9"),
+                                0,
+                                "",
+                                false,
+                                List.of()));
     }
 
-    private PkiDirectory prepare(UpOptions options) {
+    private PkiDirectory prepare(ClusterSpec options) {
         try (DataDirectory directory = DataDirectory.open(dir)) {
             return Prepared.cluster(directory, options).pki();
         }
@@ -113,13 +112,14 @@ class WorkerSetupTest {
 
     @Test
     void aTemporaryControlPlaneHasNoWorkers() {
-        assertThatThrownBy(() -> prepare(external("192.0.2.1").withTemporaryData()))
+        assertThatThrownBy(
+                        () -> prepare(external("192.0.2.1").with(draft -> draft.temporary = true)))
                 .hasMessageContaining("only with simulated nodes");
     }
 
     @Test
     void aPlainDirectoryGetsNothingForWorkersAndStaysPlain() {
-        PkiDirectory pki = prepare(UpOptions.ephemeral(dir));
+        PkiDirectory pki = prepare(ClusterSpec.ephemeral(dir));
         assertThat(pki.certificate("front-proxy-ca")).doesNotExist();
         assertThat(dir.resolve("join")).doesNotExist();
         assertThat(Remembered.read(dir).workers()).isEqualTo(WorkerOptions.NONE);
@@ -167,7 +167,7 @@ class WorkerSetupTest {
                     """)
     void addonsAreRememberedAndTheOthersAreMissing(String word, String running, String missing)
             throws Exception {
-        UpOptions options = external("192.0.2.1");
+        ClusterSpec options = external("192.0.2.1");
         prepare(options.withWorkers(options.workers().withAddons(List.of(word))));
         assertThat(up("--print-commands --bind-address=0.0.0.0").split("[\\s']"))
                 .contains("--addons=" + running, "--missing-addons=" + missing);
@@ -175,16 +175,9 @@ class WorkerSetupTest {
 
     @Test
     void onlyTheApiServerLeavesLoopback() {
-        UpOptions options =
-                UpOptions.usual(dir).withWorkers(WorkerOptions.inDocker(2).at("192.0.2.1"));
-        assertThat(
-                        new CommandLines(
-                                        options,
-                                        List.of(),
-                                        Ports.plan(options, List.of()),
-                                        dir,
-                                        "id")
-                                .all())
+        ClusterSpec options =
+                ClusterSpec.usual(dir).withWorkers(WorkerOptions.inDocker(2).at("192.0.2.1"));
+        assertThat(new CommandLines(options, Ports.plan(options, Ports.NONE), "id").all())
                 .filteredOn(line ->
                         line.args().toString().matches(".*(--bind-address=|://)(?!127\\.)\\d.*"))
                 .extracting(CommandLines.Line::component)

@@ -3,19 +3,18 @@ package io.jarnetes.cluster.components;
 import io.jarnetes.apiserver.server.health.ComponentPorts;
 import io.jarnetes.apiserver.server.options.AddonNames;
 import io.jarnetes.cluster.directory.ExtraArgs;
-import io.jarnetes.cluster.directory.MemberFile;
-import io.jarnetes.cluster.directory.MemberList;
-import io.jarnetes.cluster.directory.MemberSlot;
 import io.jarnetes.cluster.directory.Ports;
 import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.cluster.directory.Swap;
 import io.jarnetes.cluster.directory.WorkerFiles;
 import io.jarnetes.cluster.manifests.Manifests;
 import io.jarnetes.cluster.network.BindAddress;
-import io.jarnetes.cluster.network.Hosts;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.spec.ComponentOptions;
+import io.jarnetes.cluster.state.MemberList;
+import io.jarnetes.cluster.state.MemberSlot;
+import io.jarnetes.cluster.text.Hosts;
 import io.jarnetes.kubemodel.simulated.WebhookSkip;
-import io.jarnetes.launcher.ComponentOptions;
-import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.node.ControlPlaneNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,8 +53,8 @@ public final class CommandLines {
                     PLAIN_LOOPBACK,
                     IDENTITY);
 
-    private final UpOptions options;
-    private final List<String> missingImages;
+    private final ClusterSpec options;
+
     private final BindAddress bind;
     private final BindAddress apiserverBind;
     private final WorkerLines workers;
@@ -65,13 +64,12 @@ public final class CommandLines {
     private final String identity;
     private final boolean staticPods;
 
-    public CommandLines(
-            UpOptions options, List<String> missingImages, Ports ports, Path dir, String identity) {
+    public CommandLines(ClusterSpec options, Ports ports, String identity) {
         this.options = options;
-        this.missingImages = missingImages;
+
         this.bind = BindAddress.of(options.bindAddress());
         this.ports = ports;
-        this.dir = dir;
+        this.dir = options.dataDir();
         this.pki = dir.resolve("pki");
         this.identity = identity;
         this.staticPods = Manifests.of(dir).isPresent();
@@ -80,11 +78,11 @@ public final class CommandLines {
     }
 
     /** The lines of the control plane that was last started on a data directory. */
-    public static CommandLines ofLastStart(Path dir, Remembered remembered) {
-        UpOptions options = remembered.lastStart();
-        Ports ports = Ports.plan(options, remembered.slots());
-        return new CommandLines(
-                options, remembered.missingImages(), ports, dir, remembered.identity());
+    public static CommandLines ofLastStart(Path dir) {
+        Remembered remembered = Remembered.read(dir);
+        ClusterSpec options = remembered.lastStart();
+        Ports ports = Ports.plan(options, remembered.ports());
+        return new CommandLines(options, ports, remembered.identity());
     }
 
     /** One component: its name, its program, its arguments and its environment. */
@@ -157,8 +155,13 @@ public final class CommandLines {
         return MemberList.isQuorum(voters.stream().filter(runs).count(), voters.size());
     }
 
-    public boolean hasWorkers() {
-        return options.workers().enabled();
+    public ClusterSpec spec() {
+        return options;
+    }
+
+    /** The holder in our components' Leases. */
+    public String identity() {
+        return identity;
     }
 
     public Ports ports() {
@@ -259,7 +262,7 @@ public final class CommandLines {
 
     /** Peer URLs are stored in etcd's data, so they are on loopback, which never changes. */
     public String peerUrl(int port) {
-        return url(UpOptions.LOOPBACK, port);
+        return url(ClusterSpec.LOOPBACK, port);
     }
 
     public String initialCluster() {
@@ -284,7 +287,7 @@ public final class CommandLines {
         args.add("--listen-peer-urls=" + peer);
         args.add("--initial-advertise-peer-urls=" + peer);
         args.add("--initial-cluster=" + initialCluster());
-        args.add(MemberFile.exists(dir) ? EXISTING_CLUSTER : NEW_CLUSTER);
+        args.add(ports.membersChanged() ? EXISTING_CLUSTER : NEW_CLUSTER);
         args.add("--initial-cluster-token=jarnetes");
         if (options.temporary()) {
             args.add("--unsafe-no-fsync");
@@ -383,7 +386,7 @@ public final class CommandLines {
         if (!options.components().checkPods()) {
             args.add("--check-pods=false");
         }
-        missingImages.forEach(name -> args.add("--missing-images=" + name));
+        options.missingImages().forEach(name -> args.add("--missing-images=" + name));
         return new Line(Switches.NODES, "node", args);
     }
 

@@ -5,7 +5,7 @@ import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServerTime;
 import io.jarnetes.cluster.directory.Logs;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.text.UserException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

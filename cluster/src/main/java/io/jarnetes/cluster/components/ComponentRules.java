@@ -1,9 +1,9 @@
 package io.jarnetes.cluster.components;
 
 import io.jarnetes.cluster.directory.ExtraArgs;
-import io.jarnetes.launcher.ComponentOptions;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.spec.ComponentOptions;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.node.MissingImages;
 import java.util.List;
 
@@ -21,7 +21,8 @@ public final class ComponentRules {
     /**
      * @throws UserException naming the first such flag
      */
-    public static void check(UpOptions options, List<String> missingImages) {
+    public static void check(ClusterSpec options) {
+        List<String> missingImages = options.missingImages();
         ComponentOptions components = options.components();
         if (components.apiOnly() && (options.nodes() > 0 || options.workers().enabled())) {
             throw new UserException(

@@ -1,12 +1,12 @@
 package io.jarnetes.cluster.components;
 
 import io.jarnetes.base.Failure;
-import io.jarnetes.cluster.directory.MemberSlot;
-import io.jarnetes.cluster.directory.StatusFile;
+import io.jarnetes.cluster.state.ComponentEntry;
+import io.jarnetes.cluster.state.ComponentStatus;
+import io.jarnetes.cluster.state.ComponentStatus.State;
+import io.jarnetes.cluster.state.MemberSlot;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.cluster.timeout.ProgressTimeout;
-import io.jarnetes.launcher.ComponentStatus;
-import io.jarnetes.launcher.ComponentStatus.State;
-import io.jarnetes.launcher.text.UserException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +38,7 @@ public final class Components implements AutoCloseable {
     private final Duration firstPause;
     private final Object publishing = new Object();
     private final Consumer<String> notices;
-    private final Consumer<List<StatusFile.Entry>> changes;
+    private final Consumer<List<ComponentEntry>> changes;
     private final CompletableFuture<Failure> failed = new CompletableFuture<>();
     private volatile @Nullable BiPredicate<String, Failure> endsTheStart;
     private volatile boolean launched;
@@ -56,7 +56,7 @@ public final class Components implements AutoCloseable {
             List<CommandLines.Line> lines,
             Function<CommandLines.Line, Component> launch,
             Consumer<String> notices,
-            Consumer<List<StatusFile.Entry>> changes) {
+            Consumer<List<ComponentEntry>> changes) {
         this(lines, launch, notices, changes, BackOff.FIRST);
     }
 
@@ -64,7 +64,7 @@ public final class Components implements AutoCloseable {
             List<CommandLines.Line> lines,
             Function<CommandLines.Line, Component> launch,
             Consumer<String> notices,
-            Consumer<List<StatusFile.Entry>> changes,
+            Consumer<List<ComponentEntry>> changes,
             Duration firstPause) {
         this.notices = notices;
         this.changes = changes;
@@ -117,9 +117,7 @@ public final class Components implements AutoCloseable {
 
         @Override
         public void changed() {
-            if (isOperating()) {
-                publish();
-            }
+            publish();
         }
 
         @Override
@@ -137,9 +135,12 @@ public final class Components implements AutoCloseable {
         }
     }
 
-    private void publish() {
+    /** Reports all statuses, unless the components are all starting or stopping. */
+    public void publish() {
         synchronized (publishing) {
-            changes.accept(all.stream().map(Supervised::entry).toList());
+            if (isOperating()) {
+                changes.accept(all.stream().map(Supervised::entry).toList());
+            }
         }
     }
 
@@ -148,10 +149,7 @@ public final class Components implements AutoCloseable {
                 .filter(each -> each.status().state() != State.REMOVED)
                 .forEach(Supervised::startOrFail);
         launched = true;
-        // A usual start has nothing to report.
-        if (statuses().stream().anyMatch(status -> !status.lastReason().isEmpty())) {
-            publish();
-        }
+        publish();
     }
 
     /** From now on, a component that refuses to start is tried again, too. */

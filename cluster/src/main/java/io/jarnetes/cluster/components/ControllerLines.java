@@ -2,13 +2,13 @@ package io.jarnetes.cluster.components;
 
 import io.jarnetes.cluster.directory.ExtraArgs;
 import io.jarnetes.cluster.directory.Ports;
-import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.cluster.spec.ClusterSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The arguments of the controller manager and the scheduler. */
-record ControllerLines(UpOptions options, Ports ports, Path pki, String identity) {
+record ControllerLines(ClusterSpec options, Ports ports, Path pki, String identity) {
 
     List<String> controllerManager() {
         List<String> args =

@@ -4,9 +4,9 @@ import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.base.Load;
 import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.cluster.manifests.Manifests;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.etcd.ctl.client.ClientConfig;
 import io.jarnetes.etcd.ctl.client.Security;
-import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +33,7 @@ public record EtcdAccess(ClientConfig etcd, @Nullable Path encryption) {
      */
     public static EtcdAccess of(Path dir, Duration timeout) {
         Remembered remembered = Remembered.read(dir);
-        CommandLines lines = CommandLines.ofLastStart(dir, remembered);
+        CommandLines lines = CommandLines.ofLastStart(dir);
         Path pki = remembered.insecureEtcd() ? null : lines.pki();
         Duration limit = timeout.isZero() ? Load.stretch(LOCAL_ANSWER_LIMIT) : timeout;
         Security security =

@@ -2,13 +2,16 @@ package io.jarnetes.cluster.components;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
+import io.jarnetes.base.probe.MemberState;
 import io.jarnetes.base.probe.Tap;
+import io.jarnetes.cluster.state.ComponentStatus;
 import io.jarnetes.etcd.extras.EtcdExtras;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
 import io.jarnetes.etcd.server.probe.MemberProbe;
 import io.jarnetes.etcd.server.program.EtcdProgram;
 import io.jarnetes.etcd.storage.membership.RaftCluster;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -50,6 +53,34 @@ public final class EtcdMembers implements AutoCloseable {
     /** Whether a running member has authentication on. This never waits for a member. */
     public boolean isAuthEnabled() {
         return probes.values().stream().anyMatch(MemberProbe::isAuthEnabled);
+    }
+
+    /** The members among these components, without removed ones. This never waits for a member. */
+    public List<MemberState> states(List<ComponentStatus> components) {
+        return components.stream()
+                .filter(status -> status.state() != ComponentStatus.State.REMOVED)
+                .flatMap(status ->
+                        probe(status.name()).stream().map(probe -> state(probe.state(), status)))
+                .toList();
+    }
+
+    /** A member whose start has failed was never told that it stops. */
+    private static MemberState state(MemberState own, ComponentStatus status) {
+        return own.run() == MemberState.Run.STARTING
+                        && status.state() != ComponentStatus.State.RUNNING
+                ? new MemberState(
+                        own.name(),
+                        own.id(),
+                        MemberState.Run.STOPPED,
+                        own.cut(),
+                        own.delayMillis(),
+                        null)
+                : own;
+    }
+
+    /** Closes all their connections, so that no further write is acknowledged. */
+    public void killAll() {
+        probes.values().forEach(MemberProbe::kill);
     }
 
     /** Ends all pauses, cuts and delays. */

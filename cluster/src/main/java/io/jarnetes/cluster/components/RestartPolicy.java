@@ -2,9 +2,9 @@ package io.jarnetes.cluster.components;
 
 import io.jarnetes.base.Failure;
 import io.jarnetes.base.Failure.Kind;
-import io.jarnetes.cluster.directory.MemberSlot;
-import io.jarnetes.launcher.ComponentStatus.State;
-import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.state.ComponentStatus.State;
+import io.jarnetes.cluster.state.MemberSlot;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -21,7 +21,7 @@ public final class RestartPolicy {
      * @param keysDamaged checks the data directory's certificates and encryption keys
      */
     public static boolean blamesFlags(
-            UpOptions options, String component, Failure failure, BooleanSupplier keysDamaged) {
+            ClusterSpec options, String component, Failure failure, BooleanSupplier keysDamaged) {
         String program = MemberSlot.isName(component) ? "etcd" : component;
         if (options.components().args(program).isEmpty()) {
             return false;

@@ -2,8 +2,8 @@ package io.jarnetes.cluster.components;
 
 import io.jarnetes.base.Failure;
 import io.jarnetes.base.Invocation;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.etcd.ctl.etcdctl.session.UpVariables;
-import io.jarnetes.launcher.text.UserException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.List;

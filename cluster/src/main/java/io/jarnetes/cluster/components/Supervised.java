@@ -2,10 +2,10 @@ package io.jarnetes.cluster.components;
 
 import io.jarnetes.base.Failure;
 import io.jarnetes.base.output.Sentence;
-import io.jarnetes.cluster.directory.StatusFile;
-import io.jarnetes.launcher.ComponentStatus;
-import io.jarnetes.launcher.ComponentStatus.State;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.state.ComponentEntry;
+import io.jarnetes.cluster.state.ComponentStatus;
+import io.jarnetes.cluster.state.ComponentStatus.State;
+import io.jarnetes.cluster.text.UserException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
@@ -40,7 +40,7 @@ final class Supervised {
     /** The run that hasn't ended yet, even if it was asked to. */
     private @Nullable Component run;
 
-    private volatile StatusFile.Entry entry;
+    private volatile ComponentEntry entry;
     private @Nullable Failure failure;
     private long beganNanos;
 
@@ -53,7 +53,7 @@ final class Supervised {
         this.backOff = backOff;
         this.listener = listener;
         this.entry =
-                new StatusFile.Entry(new ComponentStatus(name, State.STOPPED, 0, "", null), null);
+                new ComponentEntry(new ComponentStatus(name, State.STOPPED, 0, "", null), null);
     }
 
     String name() {
@@ -64,7 +64,7 @@ final class Supervised {
         return entry.status();
     }
 
-    StatusFile.Entry entry() {
+    ComponentEntry entry() {
         return entry;
     }
 
@@ -209,7 +209,7 @@ final class Supervised {
     }
 
     private synchronized void set(ComponentStatus next) {
-        entry = new StatusFile.Entry(next, failure);
+        entry = new ComponentEntry(next, failure);
         notifyAll();
         listener.changed();
     }

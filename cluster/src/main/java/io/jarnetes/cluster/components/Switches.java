@@ -1,11 +1,11 @@
 package io.jarnetes.cluster.components;
 
-import io.jarnetes.cluster.directory.MemberSlot;
 import io.jarnetes.cluster.directory.Policy;
 import io.jarnetes.cluster.directory.StoppedFile;
-import io.jarnetes.launcher.ComponentStatus;
-import io.jarnetes.launcher.ComponentStatus.State;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.state.ComponentStatus;
+import io.jarnetes.cluster.state.ComponentStatus.State;
+import io.jarnetes.cluster.state.MemberSlot;
+import io.jarnetes.cluster.text.UserException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -65,6 +65,7 @@ public final class Switches {
         if (nodesAreStopped()) {
             kept.add(NODES);
         }
+        components.publish();
     }
 
     /**
@@ -141,14 +142,10 @@ public final class Switches {
         }
     }
 
-    public void start(String name) {
-        start(name, _ -> {});
-    }
-
     /**
      * @param user gets a sentence if other components had to be restarted
      */
-    synchronized void start(String name, Consumer<String> user) {
+    public synchronized void start(String name, Consumer<String> user) {
         NewMembers members = newMembers;
         if (members != null && MemberSlot.isName(name)) {
             members.admit(name);
@@ -173,7 +170,7 @@ public final class Switches {
     }
 
     /** Starts all that is stopped. What waits for its restart needn't sit out its back-off. */
-    synchronized void startAll(Consumer<String> user) {
+    public synchronized void startAll(Consumer<String> user) {
         UserException refusal = null;
         for (ComponentStatus status : components.statuses()) {
             try {

@@ -2,8 +2,8 @@ package io.jarnetes.cluster.components;
 
 import io.jarnetes.apiserver.server.options.AddonNames;
 import io.jarnetes.cluster.directory.WorkerFiles;
-import io.jarnetes.launcher.WorkerOptions;
-import io.jarnetes.launcher.workers.Worker;
+import io.jarnetes.cluster.spec.Worker;
+import io.jarnetes.cluster.spec.WorkerOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 /**
- * The components of a running cluster: their command lines, supervision ({@link Components}) and
- * injected faults ({@link MemberFaults}).
+ * The components of a running cluster: their command lines, supervision ({@link Components}), and
+ * the switches that stop and start them.
  *
  * <p>Invariants: a component has at most one run at a time, and isn't restarted if it was asked to
  * stop. No fault outlasts the process.

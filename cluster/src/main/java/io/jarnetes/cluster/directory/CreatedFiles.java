@@ -1,8 +1,8 @@
 package io.jarnetes.cluster.directory;
 
 import io.jarnetes.base.log.RotatedFile;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.os.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,8 +20,7 @@ public final class CreatedFiles {
             Pattern.compile(
                     "etcd-\\d+|pki|logs|join|webhooks|manifests|static-pods|replaced|restore(\\.lock)?"
                             + "|(console\\.(url|token)|authentication-config\\.yaml"
-                            + "|jarnetes\\.(control|earlier|env|faults|heap|holder|lock|properties"
-                            + "|members|repair|restored|status|unready|unstarted|volumes))(\\.part)?");
+                            + "|jarnetes\\.(earlier|env|heap|holder|json|lock|restored|state|volumes))(\\.part)?");
 
     private final Path dir;
     private final List<Path> found;
@@ -33,7 +32,7 @@ public final class CreatedFiles {
     }
 
     /** Deletes them, and then the directory if it has nothing else. */
-    public void delete(UpOptions options) {
+    public void delete(ClusterSpec options) {
         try {
             for (Path entry : in(dir, options)) {
                 if (!found.contains(entry)) {
@@ -54,7 +53,7 @@ public final class CreatedFiles {
     }
 
     /** The entries of a directory that some start with these options has created. */
-    static List<Path> in(Path dir, UpOptions options) {
+    static List<Path> in(Path dir, ClusterSpec options) {
         List<Path> auditLogs = auditLogs(options);
         return Copies.children(dir)
                 .filter(entry -> {
@@ -66,7 +65,7 @@ public final class CreatedFiles {
                 .toList();
     }
 
-    private static List<Path> auditLogs(UpOptions options) {
+    private static List<Path> auditLogs(ClusterSpec options) {
         List<Path> logs = new ArrayList<>();
         for (String path :
                 new ExtraArgs(options.components(), "kube-apiserver").list("audit-log-path")) {

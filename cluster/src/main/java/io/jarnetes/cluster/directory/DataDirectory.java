@@ -1,39 +1,57 @@
 package io.jarnetes.cluster.directory;
 
+import io.jarnetes.base.Heap;
 import io.jarnetes.cluster.manifests.Manifests;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.state.ClusterState;
+import io.jarnetes.cluster.state.Event;
+import io.jarnetes.cluster.state.MemberSlot;
+import io.jarnetes.cluster.state.ProcessId;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.os.Folders;
 import io.jarnetes.os.Platform;
+import io.jarnetes.pki.PkiDirectory;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The directory of one control plane, which is locked while it runs. It contains {@code etcd-N},
- * {@code pki}, {@code logs}, {@code jarnetes.properties} ({@link Remembered}) and, while the
- * control plane is ready, {@code jarnetes.env}. Once a component has ended, there is also a {@link
- * StatusFile}. Real workers add {@link WorkerFiles}.
+ * {@code pki}, {@code logs}, what is {@link Remembered}, the {@link StateFile} and, while the
+ * control plane is ready, {@code jarnetes.env}. Real workers add {@link WorkerFiles}.
  */
 public final class DataDirectory implements AutoCloseable {
 
     /** Names the data directory for commands that get no {@code --data-dir}. */
     public static final String VARIABLE = "JARNETES_DATA_DIR";
 
-    /** Begins the name of the temporary file that the two processes of {@code --detach} share. */
-    public static final String OUTCOME_PREFIX = "jarnetes.start-";
-
     private static final String LOGS = "logs";
     private static final String SNAPSHOTS = "snapshots";
 
-    /** A first start that failed leaves logs, and a lab that starts over keeps its snapshots. */
+    /**
+     * A first start that failed leaves logs and its error, and a lab that starts over keeps its
+     * snapshots.
+     */
     private static final List<String> WITHOUT_CLUSTER =
-            List.of(DirectoryLock.FILE, LockHolder.FILE, LOGS, SNAPSHOTS);
+            List.of(
+                    DirectoryLock.FILE,
+                    LockHolder.FILE,
+                    StateFile.FILE,
+                    StateFile.FILE + ".part",
+                    Remembered.FILE + ".part",
+                    LOGS,
+                    SNAPSHOTS);
 
     /** The disk space that a member of etcd needs to start: the first segment of its log. */
     private static final long MEMBER_BYTES = 64_000_000;
@@ -44,15 +62,22 @@ public final class DataDirectory implements AutoCloseable {
     private final Path dir;
     private final DirectoryLock lock;
     private final boolean made;
-    private final Remembered remembered;
+
+    /** What was there when the directory was opened. */
+    private final Remembered found;
+
     private final boolean fresh;
-    private boolean ready;
+    private Remembered remembered;
+
+    /** Whether this start has written {@link Remembered#FILE}. */
+    private boolean recorded;
 
     private DataDirectory(Path dir, DirectoryLock lock, boolean made) {
         this.dir = dir;
         this.lock = lock;
         this.made = made;
-        this.remembered = Remembered.read(dir);
+        this.found = Remembered.read(dir);
+        this.remembered = found.finished();
         this.fresh = !remembered.exists();
     }
 
@@ -83,6 +108,7 @@ public final class DataDirectory implements AutoCloseable {
         try {
             Optional<DirectoryLock> lock = DirectoryLock.take(dir);
             if (lock.isEmpty()) {
+                EarlierRelease.refuseRunning(dir);
                 throw new UserException(
                         dir
                                 + " is in use by a running jarnetes; stop that one, or choose"
@@ -107,10 +133,7 @@ public final class DataDirectory implements AutoCloseable {
             throws IOException {
         try {
             DataDirectory directory = new DataDirectory(dir, lock, made);
-            directory.removeEnv();
-            StatusFile.delete(dir);
-            FaultFile.delete(dir);
-            new RepairFile(dir).delete();
+            Files.deleteIfExists(envFile(dir));
             new Swap(dir).finish();
             return directory;
         } catch (IOException | RuntimeException e) {
@@ -121,7 +144,7 @@ public final class DataDirectory implements AutoCloseable {
 
     /** Refuses a directory that contains other files. */
     private static void refuseForeign(Path dir) {
-        if (!Files.isDirectory(dir) || Files.exists(dir.resolve(Remembered.FILE))) {
+        if (!Files.isDirectory(dir) || Remembered.existsIn(dir)) {
             return;
         }
         try (Stream<Path> files = Folders.list(dir)) {
@@ -133,7 +156,7 @@ public final class DataDirectory implements AutoCloseable {
                             .toList();
             if (!others.isEmpty()) {
                 throw new UserException(
-                        "%s holds %s and no jarnetes.properties: it is not a data directory of jarnetes; choose another --data-dir"
+                        "%s holds %s and no jarnetes.json: it is not a data directory of jarnetes; choose another --data-dir"
                                 .formatted(dir, others.get(0)));
             }
         } catch (IOException e) {
@@ -142,7 +165,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     private static boolean needsCluster(String name) {
-        return !WITHOUT_CLUSTER.contains(name) && !name.startsWith(OUTCOME_PREFIX);
+        return !WITHOUT_CLUSTER.contains(name) && !EarlierRelease.isLeftover(name);
     }
 
     /** Workers mount this folder, so Docker may have created it, and it must stay the same one. */
@@ -150,15 +173,73 @@ public final class DataDirectory implements AutoCloseable {
         return file.endsWith(WorkerFiles.JOIN) && Files.isDirectory(file);
     }
 
+    /** Begins a new state, in place of that of the last process. */
+    public StateWriter begin(Consumer<String> notices) {
+        StateWriter state = new StateWriter(dir, lock::isGone, notices);
+        state.require(
+                new Event.Began(
+                        new ClusterState.Run(
+                                ProcessId.current(),
+                                Instant.now().getEpochSecond(),
+                                Heap.ofThisProcess().sizeBytes())));
+        try {
+            lock.ownState();
+        } catch (IOException e) {
+            throw unwritable(e);
+        }
+        return state;
+    }
+
+    /**
+     * Clears what a killed first start has left, if there was one.
+     *
+     * @param hasBackup whether this start has {@code --from}
+     */
+    public void beginAgain(boolean hasBackup, Consumer<String> notices) {
+        FirstStart killed = found.unfinished().orElse(null);
+        if (killed == null) {
+            return;
+        }
+        if (!hasBackup && !killed.from().isEmpty()) {
+            throw new UserException(
+                    "the first start on %s, with --from %s, didn't finish; run `jarnetes up` with --from again, or delete that directory to begin an empty cluster"
+                            .formatted(dir, killed.from()));
+        }
+        try {
+            // The record stays until this start replaces it, in case this one is killed too.
+            Optional<Path> aside =
+                    killed.clear(
+                            dir,
+                            clusterFiles(found)
+                                    .filter(file -> !file.endsWith(Remembered.FILE))
+                                    .toList());
+            notices.accept(
+                    "the first start on this directory didn't finish, so it begins again"
+                            + aside.map(folder -> "; its data is in " + folder).orElse(""));
+        } catch (IOException e) {
+            throw UserException.because("the files of an unfinished start can't be removed", e);
+        }
+    }
+
+    private Stream<Path> clusterFiles(Remembered start) {
+        return CreatedFiles.in(dir, start.lastStart()).stream()
+                .filter(entry ->
+                        needsCluster(String.valueOf(entry.getFileName()))
+                                && (made || !isJoinFolder(entry)));
+    }
+
     /** Fails if the options contradict what an earlier start has created. */
-    public void check(UpOptions options) {
+    public void check(ClusterSpec options) {
         if (fresh) {
             checkSpace(options.members());
             return;
         }
         // Accept the original values too, because a container restarts with its original flags.
         List<Integer> peers =
-                slots().stream().filter(MemberSlot::isMember).map(MemberSlot::peerPort).toList();
+                remembered.slots().stream()
+                        .filter(MemberSlot::isMember)
+                        .map(MemberSlot::peerPort)
+                        .toList();
         int members = peers.isEmpty() ? remembered.members() : peers.size();
         if (options.members() != remembered.members() && options.members() != members) {
             throw new UserException(
@@ -176,12 +257,12 @@ public final class DataDirectory implements AutoCloseable {
         }
         List<Integer> asked = options.etcdPeerPorts();
         if (!asked.isEmpty()
-                && !asked.equals(UpOptions.peerPorts(options.members()))
+                && !asked.equals(ClusterSpec.peerPorts(options.members()))
                 && !asked.equals(remembered.peerPorts())
                 && !asked.equals(peers)) {
             throw new UserException(
                     "%s holds a cluster whose members keep the peer ports %s, and --etcd-peer-ports is %s; leave the flag out, or choose another --data-dir"
-                            .formatted(dir, Remembered.commas(peers), Remembered.commas(asked)));
+                            .formatted(dir, ClusterSpec.commas(peers), ClusterSpec.commas(asked)));
         }
     }
 
@@ -201,18 +282,21 @@ public final class DataDirectory implements AutoCloseable {
      * Cleans up after a first start that failed: removes everything that it created, except logs
      * that a component has written. Files of earlier starts and of the user are never touched.
      */
-    public void discard() {
-        if (!fresh) {
+    public synchronized void discard() {
+        boolean isOurs = recorded ? remembered.unfinished().isPresent() : !found.exists();
+        if (!isOurs || isGone()) {
             return;
         }
         try {
-            for (Path entry : CreatedFiles.in(dir, remembered.lastStart())) {
-                String name = String.valueOf(entry.getFileName());
-                if (needsCluster(name) && (made || !isJoinFolder(entry))) {
-                    Folders.delete(entry);
-                }
+            // The record goes last, so that the next start finishes this after a kill.
+            for (Path entry :
+                    clusterFiles(remembered)
+                            .sorted(Comparator.comparing(file -> file.endsWith(Remembered.FILE)))
+                            .toList()) {
+                Folders.delete(entry);
             }
             if (!Files.exists(logs())) {
+                Files.deleteIfExists(dir.resolve(StateFile.FILE));
                 Files.deleteIfExists(dir.resolve(DirectoryLock.FILE));
                 // On Windows, the file stays in the directory until it is closed.
                 lock.close();
@@ -227,88 +311,64 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** The members of an earlier start; empty for the first one. */
-    public List<MemberSlot> slots() {
-        return remembered.slots();
-    }
-
-    /** The identity that holds the leader leases. */
-    public String identity() {
-        return remembered.identity();
+    /** What earlier starts have left, and what this one has added. */
+    public synchronized Remembered remembered() {
+        return remembered;
     }
 
     /**
-     * For a cluster that begins as a copy of a saved one: later starts keep its nodes.
+     * For a cluster that begins as a copy of a saved one: later starts keep these.
      *
      * @param identity the holder of the saved leases; empty if it isn't known
      */
-    public void adopt(String identity, int nodes) {
-        remembered.adopt(identity, nodes);
+    public synchronized void adopt(String identity, int nodes, String etcdPrefix) {
+        SavedSpec.Origin origin = new SavedSpec.Origin(identity, List.of(), nodes, etcdPrefix);
+        remembered = new Remembered(dir, remembered.saved().with(Ports.NONE, origin));
     }
 
     /**
-     * Sets the flags that {@link #remember} records, so that the next start can compare its own.
+     * Records a start on these ports, before it creates anything else.
      *
-     * @param restart see {@link Remembered#restartFlags}
+     * @param first makes the next start begin again, unless {@link #finishStart} is called
      */
-    public void startsWith(List<String> flags, List<String> restart) {
-        remembered.setFlags(flags, restart);
-    }
-
-    /** Records what a restart must keep, and the addresses of this start. */
-    public void remember(UpOptions options, Ports ports, String host) {
+    public synchronized void remember(ClusterSpec spec, Ports ports, @Nullable FirstStart first) {
+        save(remembered.started(spec, ports, first));
         try {
-            remembered.write(options, ports, host);
+            EarlierRelease.deleteFiles(dir);
         } catch (IOException e) {
             throw unwritable(e);
         }
     }
 
     /**
-     * Writes {@code jarnetes.env}, which only the owner can read, and marks the control plane as
-     * ready.
+     * From now on the directory holds a cluster, whatever happens to this process.
+     *
+     * @param ready whether later starts keep this one's flags for the components
      */
-    public synchronized void ready(String text) {
-        ready = true;
-        writeEnv(text);
-        try {
-            lock.ready();
-            Files.deleteIfExists(unreadyEnvFile(dir));
-        } catch (IOException e) {
-            throw unwritable(e);
+    public synchronized void finishStart(boolean ready) {
+        SavedSpec finished = remembered.saved().finished(ready);
+        if (!finished.equals(remembered.saved()) && !isGone()) {
+            save(finished);
         }
     }
 
-    /**
-     * Writes the variables to jarnetes.env if the cluster is ready, or else to jarnetes.unready.
-     */
-    public synchronized void writeEnv(String text) {
-        Path file = ready ? envFile(dir) : unreadyEnvFile(dir);
-        try {
-            PrivateFile.write(file, text);
-        } catch (IOException e) {
-            throw UserException.because(file + " can't be written", e);
-        }
+    private void save(SavedSpec saved) {
+        saved.write(dir.resolve(Remembered.FILE));
+        remembered = new Remembered(dir, saved);
+        recorded = true;
     }
 
-    /** Like {@link #writeEnv}, but does nothing if the variables haven't been written yet. */
-    public synchronized void updateEnv(String text) {
-        if (ready || Files.exists(unreadyEnvFile(dir))) {
-            writeEnv(text);
-        }
-    }
-
-    public void removeEnv() {
-        try {
-            Files.deleteIfExists(unreadyEnvFile(dir));
-            Files.deleteIfExists(envFile(dir));
-        } catch (IOException e) {
-            throw UserException.because(envFile(dir) + " can't be removed", e);
-        }
+    /** Whether somebody has deleted or moved it, so that its path may be another cluster's. */
+    public boolean isGone() {
+        return lock.isGone();
     }
 
     public static UserException unwritable(IOException e) {
         return UserException.because("the data directory can't be written", e);
+    }
+
+    public static PkiDirectory pki(Path dir) {
+        return new PkiDirectory(dir.resolve("pki"), Clock.systemUTC(), new SecureRandom());
     }
 
     public static Path consoleAddress(Path dir) {
@@ -317,11 +377,6 @@ public final class DataDirectory implements AutoCloseable {
 
     public static Path envFile(Path dir) {
         return dir.resolve("jarnetes.env");
-    }
-
-    /** Holds the variables until the control plane is ready. */
-    public static Path unreadyEnvFile(Path dir) {
-        return dir.resolve("jarnetes.unready");
     }
 
     /** Whether no control plane was started here before. */
@@ -356,7 +411,7 @@ public final class DataDirectory implements AutoCloseable {
 
     /** A lab's tools shell has the variable, because its data directory is mounted elsewhere. */
     public static String usual() {
-        return System.getenv().getOrDefault(VARIABLE, UpOptions.DATA_DIR);
+        return System.getenv().getOrDefault(VARIABLE, ClusterSpec.DATA_DIR);
     }
 
     /** The words by which a command in the current folder names this data directory. */

@@ -1,7 +1,9 @@
 package io.jarnetes.cluster.directory;
 
+import io.jarnetes.cluster.state.ClusterState;
+import io.jarnetes.cluster.state.ProcessId;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.cluster.timeout.ProgressTimeout;
-import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -9,6 +11,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
@@ -16,15 +19,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The lock of a data directory. The first byte of the lock file is locked while a control plane
- * holds the directory, the second one while it is ready. The operating system releases both however
- * the process ends. If no lock is visible, {@link LockHolder} decides.
+ * holds the directory, the third one once the state file is that control plane's. The operating
+ * system releases both however the process ends. If no lock is visible, {@link LockHolder} decides.
  */
 public final class DirectoryLock implements AutoCloseable {
 
     public static final String FILE = "jarnetes.lock";
 
     private static final long HELD = 0;
-    private static final long READY = 1;
+    private static final long OWNS_STATE = 2;
 
     /** A process that only checks the lock also holds it, until it gets a processor again. */
     private static final Duration CHECK_LIMIT = Duration.ofSeconds(5);
@@ -36,10 +39,15 @@ public final class DirectoryLock implements AutoCloseable {
 
     private final Path dir;
     private final FileChannel channel;
+    private final String directoryKey;
+    private final String holderMark;
+    private volatile boolean ownsState;
 
     private DirectoryLock(Path dir, FileChannel channel) {
         this.dir = dir;
         this.channel = channel;
+        this.directoryKey = key(dir);
+        this.holderMark = LockHolder.mark(dir);
     }
 
     /** Takes the lock; returns empty if a running control plane has it. */
@@ -71,9 +79,10 @@ public final class DirectoryLock implements AutoCloseable {
         }
     }
 
-    /** Marks the control plane as ready. */
-    void ready() throws IOException {
-        channel.lock(READY, 1, false);
+    /** Says that the state file no longer describes an earlier process. */
+    void ownState() throws IOException {
+        channel.lock(OWNS_STATE, 1, false);
+        ownsState = true;
     }
 
     /** Whether a running control plane holds the directory. */
@@ -81,13 +90,54 @@ public final class DirectoryLock implements AutoCloseable {
         return isLocked(dir, HELD) || LockHolder.runs(dir);
     }
 
+    /** Whether the state file is that of a control plane that runs. */
+    static boolean ownsState(Path dir) {
+        if (isLocked(dir, OWNS_STATE)) {
+            return true;
+        }
+        // Whoever takes the directory deletes the variables at once, while a container reuses its
+        // ID.
+        ClusterState state = StateFile.read(dir);
+        return isHeldUnseen(dir)
+                && (state.phase().wasReady()
+                        ? Files.exists(DataDirectory.envFile(dir))
+                        : mayBeHeldBy(dir, state.process()));
+    }
+
+    /** Tells an {@code up} that waits for a repair that somebody looks after its cluster. */
+    public static void touch(Path dir) {
+        // Unlike Files, this doesn't open the file, which would release the process's locks.
+        var _ = dir.resolve(FILE).toFile().setLastModified(System.currentTimeMillis());
+    }
+
+    /** A number that {@link #touch} changes. */
+    public static long touched(Path dir) {
+        return dir.resolve(FILE).toFile().lastModified();
+    }
+
     /**
-     * Whether the control plane that holds the directory is ready. This may stay true while it
-     * stops.
+     * Whether the directory was deleted, emptied, moved or replaced. One sign isn't enough, because
+     * people delete single files, and some shared folders renumber theirs.
      */
-    public static boolean isReady(Path dir) {
-        return isLocked(dir, READY)
-                || (isHeldUnseen(dir) && Files.exists(DataDirectory.envFile(dir)));
+    boolean isGone() {
+        boolean emptied =
+                Files.notExists(dir.resolve(FILE)) && Files.notExists(dir.resolve(LockHolder.FILE));
+        return emptied
+                || (!LockHolder.mark(dir).equals(holderMark)
+                        && (!key(dir).equals(directoryKey) || hasOtherState()));
+    }
+
+    private boolean hasOtherState() {
+        ProcessId process = StateFile.read(dir).process();
+        return ownsState && process.pid() != 0 && !process.equals(ProcessId.current());
+    }
+
+    private static String key(Path dir) {
+        try {
+            return String.valueOf(Files.readAttributes(dir, BasicFileAttributes.class).fileKey());
+        } catch (IOException e) {
+            return "";
+        }
     }
 
     /** False if another process is known to have the lock. */
@@ -129,7 +179,7 @@ public final class DirectoryLock implements AutoCloseable {
     public void close() throws IOException {
         try (channel) {
             // Delete the file only at the first close; later it may belong to another process.
-            if (channel.isOpen()) {
+            if (channel.isOpen() && !isGone()) {
                 Files.deleteIfExists(dir.resolve(LockHolder.FILE));
             }
         }

@@ -42,7 +42,7 @@ public final class EarlierCopies {
 
     /** The members that one restore has replaced count as one copy. */
     private static Stream<Path> find(Path dir) {
-        List<Path> members = MemberFile.folders(dir);
+        List<Path> members = MemberFolders.in(dir);
         Path replaced = Swap.folder(dir);
         return Copies.find(dir, members, members).stream()
                 .map(copy ->

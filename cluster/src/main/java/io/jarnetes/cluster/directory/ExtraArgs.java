@@ -1,8 +1,8 @@
 package io.jarnetes.cluster.directory;
 
+import io.jarnetes.cluster.spec.ComponentOptions;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.cluster.text.UserFlag;
-import io.jarnetes.launcher.ComponentOptions;
-import io.jarnetes.launcher.text.UserException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,6 +12,8 @@ import java.util.List;
  * removes our flag. The program itself checks names and values when it starts.
  */
 public final class ExtraArgs {
+
+    public static final String USUAL_PREFIX = "/registry";
 
     private final String program;
     private final List<UserFlag> args;
@@ -67,7 +69,11 @@ public final class ExtraArgs {
     public static String etcdPrefix(ComponentOptions components) {
         String prefix =
                 new ExtraArgs(components, "kube-apiserver")
-                        .list("etcd-prefix").stream().reduce("/registry", (_, last) -> last);
+                        .list("etcd-prefix").stream().reduce(USUAL_PREFIX, (_, last) -> last);
         return ("/" + prefix).replaceAll("/+", "/").replaceFirst("/$", "");
+    }
+
+    public static boolean namesEtcdPrefix(ComponentOptions components) {
+        return new ExtraArgs(components, "kube-apiserver").has("etcd-prefix");
     }
 }

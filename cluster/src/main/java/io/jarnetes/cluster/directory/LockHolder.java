@@ -3,9 +3,11 @@ package io.jarnetes.cluster.directory;
 import io.jarnetes.base.Load;
 import io.jarnetes.cluster.network.ApiProbe;
 import io.jarnetes.cluster.network.BindAddress;
-import io.jarnetes.cluster.network.Hosts;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.state.MemberSlot;
+import io.jarnetes.cluster.state.ProcessId;
+import io.jarnetes.cluster.text.Hosts;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.text.pem.TlsException;
 import java.io.IOException;
@@ -13,8 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -80,6 +80,15 @@ public final class LockHolder {
                 : changed(dir.resolve(FILE)).isAfter(written.plus(WRITE_LIMIT));
     }
 
+    /** Changes when the file is written again, or replaced by a copy. */
+    static String mark(Path dir) {
+        try {
+            return changed(dir.resolve(FILE)).toString();
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
     /** A time that no copy of the file keeps. */
     private static Instant changed(Path file) throws IOException {
         boolean unix = file.getFileSystem().supportedFileAttributeViews().contains("unix");
@@ -99,13 +108,13 @@ public final class LockHolder {
 
     /** Another cluster may have the ports by now, so only a certificate from our CAs counts. */
     private static boolean anyPortAnswers(Path dir) {
-        UpOptions last = Remembered.read(dir).lastStart();
-        PkiDirectory pki =
-                new PkiDirectory(dir.resolve("pki"), Clock.systemUTC(), new SecureRandom());
+        Remembered remembered = Remembered.read(dir);
+        ClusterSpec last = remembered.lastStart();
+        PkiDirectory pki = DataDirectory.pki(dir);
         Duration limit = Load.stretch(ANSWER_LIMIT);
         String apiserver = url(last.apiserverBindAddress(), last.apiserverPort());
         return answers(() -> ApiProbe.administrator(apiserver, pki, limit))
-                || Remembered.read(dir).slots().stream()
+                || remembered.slots().stream()
                         .filter(MemberSlot::isMember)
                         .map(MemberSlot::clientPort)
                         .map(port -> url(last.bindAddress(), port))

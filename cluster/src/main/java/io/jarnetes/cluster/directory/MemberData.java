@@ -1,5 +1,6 @@
 package io.jarnetes.cluster.directory;
 
+import io.jarnetes.cluster.state.MemberList;
 import io.jarnetes.etcd.ctl.reader.MemberIdentity;
 import io.jarnetes.etcd.ctl.reader.SnapshotReader;
 import io.jarnetes.etcd.server.apply.LogReplay;

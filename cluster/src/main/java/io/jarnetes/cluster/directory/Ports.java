@@ -3,9 +3,10 @@ package io.jarnetes.cluster.directory;
 import io.jarnetes.base.Failure;
 import io.jarnetes.base.FreePorts;
 import io.jarnetes.cluster.network.BindAddress;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.state.MemberSlot;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.cluster.timeout.ProgressTimeout;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.SystemError;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -26,13 +27,22 @@ import java.util.stream.Stream;
  *
  * @param apiserver the port of the API server
  * @param members ordered by number, including removed ones
+ * @param membersChanged whether they are no longer those with which the cluster began
  * @param controllerManager the port for health and metrics
  * @param scheduler the port for health and metrics
  */
-public record Ports(int apiserver, List<MemberSlot> members, int controllerManager, int scheduler) {
+public record Ports(
+        int apiserver,
+        List<MemberSlot> members,
+        boolean membersChanged,
+        int controllerManager,
+        int scheduler) {
+
+    /** Before the first start. */
+    public static final Ports NONE = new Ports(0, List.of(), false, 0, 0);
 
     /** An {@code up} whose data directory was just deleted keeps its ports for a moment. */
-    private static final Duration RELEASE_LIMIT = Duration.ofMillis(250);
+    private static final Duration RELEASE_LIMIT = Duration.ofMillis(500);
 
     private static final Duration RETRY_PAUSE = Duration.ofMillis(25);
 
@@ -41,7 +51,7 @@ public record Ports(int apiserver, List<MemberSlot> members, int controllerManag
     }
 
     public Ports withMembers(List<MemberSlot> others) {
-        return new Ports(apiserver, others, controllerManager, scheduler);
+        return new Ports(apiserver, others, true, controllerManager, scheduler);
     }
 
     /** Whether a component has this port, running or not. */
@@ -58,13 +68,10 @@ public record Ports(int apiserver, List<MemberSlot> members, int controllerManag
      *
      * @param before the previous client port of this name; 0 for none
      */
-    public static List<Integer> clientPortsFor(UpOptions options, int number, int before) {
+    public static List<Integer> clientPortsFor(ClusterSpec options, int number, int before) {
         List<Integer> known = new ArrayList<>(options.etcdClientPorts());
         if (!known.isEmpty()) {
-            UpOptions.usual(options.dataDir())
-                    .withMembers(UpOptions.MOST_MEMBERS)
-                    .etcdClientPorts()
-                    .stream()
+            ClusterSpec.clientPorts(ClusterSpec.MOST_MEMBERS).stream()
                     .skip(known.size())
                     .forEach(known::add);
         }
@@ -103,11 +110,10 @@ public record Ports(int apiserver, List<MemberSlot> members, int controllerManag
     /**
      * Chooses the requested ports, and free ones for 0 or where none is requested.
      *
-     * @param kept the members of an earlier start, which keep their peer ports; empty for the first
-     *     start
+     * @param kept those of the last start, whose members keep their peer ports
      * @throws UserException naming the first port that can't be taken
      */
-    public static Ports choose(UpOptions options, List<MemberSlot> kept) {
+    public static Ports choose(ClusterSpec options, Ports kept) {
         Optional<String> fault = BindAddress.of(options.bindAddress()).fault();
         if (fault.isPresent()) {
             throw new UserException(fault.get());
@@ -116,7 +122,7 @@ public record Ports(int apiserver, List<MemberSlot> members, int controllerManag
         return choose(options, kept, () -> timeout.pause(RETRY_PAUSE));
     }
 
-    static Ports choose(UpOptions options, List<MemberSlot> kept, BooleanSupplier tryAgain) {
+    static Ports choose(ClusterSpec options, Ports kept, BooleanSupplier tryAgain) {
         while (true) {
             try {
                 return choose(options, kept, true);
@@ -129,11 +135,11 @@ public record Ports(int apiserver, List<MemberSlot> members, int controllerManag
     }
 
     /** Chooses ports without checking whether the requested ones are free. */
-    public static Ports plan(UpOptions options, List<MemberSlot> kept) {
+    public static Ports plan(ClusterSpec options, Ports kept) {
         return choose(options, kept, false);
     }
 
-    private static Ports choose(UpOptions options, List<MemberSlot> kept, boolean check) {
+    private static Ports choose(ClusterSpec options, Ports kept, boolean check) {
         try (Chooser chooser = new Chooser(check)) {
             InetAddress loopback = InetAddress.getLoopbackAddress();
             // Components that don't run mustn't need their usual ports.
@@ -144,9 +150,10 @@ public record Ports(int apiserver, List<MemberSlot> members, int controllerManag
                             BindAddress.of(options.apiserverBindAddress()).address(),
                             options.apiserverPort(),
                             "--apiserver-port"),
-                    kept.isEmpty()
+                    kept.members.isEmpty()
                             ? chooser.firstMembers(options)
                             : chooser.keptMembers(options, kept),
+                    kept.membersChanged,
                     chooser.take(
                             "kube-controller-manager",
                             loopback,
@@ -211,7 +218,7 @@ public record Ports(int apiserver, List<MemberSlot> members, int controllerManag
                     };
         }
 
-        List<MemberSlot> firstMembers(UpOptions options) {
+        List<MemberSlot> firstMembers(ClusterSpec options) {
             List<Integer> peers = enough(options.etcdPeerPorts(), options, PEERS_FLAG);
             List<MemberSlot> slots = new ArrayList<>();
             for (int number = 1; number <= options.members(); number++) {
@@ -222,19 +229,19 @@ public record Ports(int apiserver, List<MemberSlot> members, int controllerManag
             return slots;
         }
 
-        List<MemberSlot> keptMembers(UpOptions options, List<MemberSlot> kept) {
-            kept.stream()
+        List<MemberSlot> keptMembers(ClusterSpec options, Ports kept) {
+            kept.members.stream()
                     .filter(MemberSlot::isMember)
                     .forEach(slot -> takePeer(slot.peerPort(), KEPT));
             List<MemberSlot> slots = new ArrayList<>();
-            for (MemberSlot slot : kept) {
+            for (MemberSlot slot : kept.members) {
                 int client = askedClient(options, slot.number());
                 boolean added =
                         !options.etcdClientPorts().isEmpty()
                                 && slot.number() > options.etcdClientPorts().size();
                 // `member add` may have taken the requested client port as a peer port, which is
                 // fixed.
-                if (added || (taken.contains(client) && MemberFile.exists(options.dataDir()))) {
+                if (added || (taken.contains(client) && kept.membersChanged)) {
                     client =
                             check && slot.isMember()
                                     ? firstFree(
@@ -254,12 +261,12 @@ public record Ports(int apiserver, List<MemberSlot> members, int controllerManag
             return slots;
         }
 
-        private static int askedClient(UpOptions options, int number) {
+        private static int askedClient(ClusterSpec options, int number) {
             List<Integer> asked = enough(options.etcdClientPorts(), options, CLIENTS_FLAG);
             return number <= asked.size() ? asked.get(number - 1) : 0;
         }
 
-        private int takeClient(UpOptions options, int port) {
+        private int takeClient(ClusterSpec options, int port) {
             return take(
                     "etcd clients",
                     BindAddress.of(options.bindAddress()).address(),
@@ -271,7 +278,7 @@ public record Ports(int apiserver, List<MemberSlot> members, int controllerManag
             return take("etcd peers", InetAddress.getLoopbackAddress(), port, flag);
         }
 
-        private static List<Integer> enough(List<Integer> asked, UpOptions options, String flag) {
+        private static List<Integer> enough(List<Integer> asked, ClusterSpec options, String flag) {
             if (!asked.isEmpty() && asked.size() < options.members()) {
                 throw new UserException(
                         "%s has %d ports, but needs %d, one for each member of etcd"

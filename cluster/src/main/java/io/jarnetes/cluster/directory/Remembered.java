@@ -1,368 +1,203 @@
 package io.jarnetes.cluster.directory;
 
 import io.jarnetes.cluster.manifests.Manifests;
-import io.jarnetes.launcher.ComponentOptions;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.WorkerOptions;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.spec.ComponentOptions;
+import io.jarnetes.cluster.spec.WorkerOptions;
+import io.jarnetes.cluster.state.ClusterState;
+import io.jarnetes.cluster.state.MemberSlot;
 import io.jarnetes.os.Platform;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.UUID;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * {@code jarnetes.properties} of a data directory: what a restart must keep (the members, their
- * peer ports, the identity that holds the leader leases), and how the control plane was last
- * started, for commands that query or stop it.
+ * What a data directory says about its cluster: what a restart must keep, and how it was last
+ * started, for commands that query it. {@link DataDirectory} writes it.
  */
 public final class Remembered {
 
-    public static final String FILE = "jarnetes.properties";
-
-    private static final String MEMBERS = "members";
-    private static final String PEER_PORTS = "etcd-peer-ports";
-    private static final String IDENTITY = "lease-identity";
-    private static final String INSECURE = "insecure-etcd";
-    private static final String NODES = "nodes";
-    private static final String USUAL_NODES = "usual-nodes";
-    private static final String ENCRYPTION = "encryption-provider-config";
-    private static final String BIND_ADDRESS = "bind-address";
-    private static final String SANS = "san";
-    private static final String APISERVER_PORT = "apiserver-port";
-    private static final String CLIENT_PORTS = "etcd-client-ports";
-    private static final String CONTROLLER_MANAGER_PORT = "controller-manager-port";
-    private static final String SCHEDULER_PORT = "scheduler-port";
-    private static final String MEDIA_TYPE = "storage-media-type";
-    private static final String VERBOSITY = "v";
-    private static final String TEMPORARY = "temporary";
-    private static final String CHECK_PODS = "check-pods";
-    private static final String API_ONLY = "api-only";
-    private static final String ARGS = "-args";
-    private static final String FLAGS = "flags";
-    private static final String RESTART = "restart";
-    private static final String FORMER_ENCRYPTION = "former-encryption-provider-configs";
-    private static final String PROCESS = "process";
-    private static final String ADVERTISE_HOST = "advertise-host";
-    private static final String ADVERTISE_ADDRESS = "advertise-address";
-    private static final String EXTERNAL_WORKERS = "external-workers";
-    private static final String WORKERS = "workers";
-    private static final String WORKER_IMAGE = "worker-image";
-    private static final String ISOLATE_WORKERS = "isolate-workers";
-    private static final String ADDONS = "addons";
+    public static final String FILE = "jarnetes.json";
 
     private final Path dir;
+    private final SavedSpec saved;
     private final boolean exists;
-    private final Properties values = new Properties();
 
-    private Remembered(Path dir, boolean exists) {
+    Remembered(Path dir, @Nullable SavedSpec saved) {
         this.dir = dir;
-        this.exists = exists;
+        this.saved = saved == null ? SavedSpec.blank() : saved;
+        this.exists = saved != null;
     }
 
-    /** Reads the file of a data directory; empty if no control plane was started there. */
+    /** Has the defaults if no control plane was started there. */
     public static Remembered read(Path dir) {
-        Path file = dir.resolve(FILE);
-        Remembered remembered = new Remembered(dir, Files.exists(file));
-        if (remembered.exists) {
-            try (InputStream in = Files.newInputStream(file)) {
-                remembered.values.load(in);
-            } catch (IOException | IllegalArgumentException e) {
-                throw UserException.because(file + " can't be read", e);
-            }
+        if (!Files.exists(dir.resolve(FILE))) {
+            return new Remembered(dir, EarlierRelease.read(dir));
         }
-        return remembered;
+        SavedSpec saved = SavedSpec.read(dir.resolve(FILE));
+        ClusterState.Members now = StateFile.read(dir).members();
+        Ports ports = now.changed() ? saved.ports().withMembers(now.slots()) : saved.ports();
+        return new Remembered(dir, saved.with(ports, saved.origin()));
     }
 
-    /** Whether a control plane was started here before. */
+    /** Like {@link #exists}, without reading anything. */
+    public static boolean existsIn(Path dir) {
+        return Files.exists(dir.resolve(FILE)) || EarlierRelease.hasWritten(dir);
+    }
+
+    /** Whether a control plane was started here, even if that start hasn't finished. */
     public boolean exists() {
         return exists;
     }
 
+    public Optional<FirstStart> unfinished() {
+        return Optional.ofNullable(saved.unfinished());
+    }
+
+    /** What the next start builds on, which is nothing if the first one hasn't finished. */
+    public Remembered finished() {
+        return saved.unfinished() == null ? this : new Remembered(dir, null);
+    }
+
+    SavedSpec saved() {
+        return saved;
+    }
+
     /** How many members the cluster began with. */
     public int members() {
-        return number(MEMBERS, UpOptions.MEMBERS);
+        return peerPorts().isEmpty() ? saved.spec().members : peerPorts().size();
     }
 
     public boolean insecureEtcd() {
-        return Boolean.parseBoolean(values.getProperty(INSECURE));
+        return saved.spec().insecureEtcd;
+    }
+
+    public WorkerOptions workers() {
+        return saved.spec().workers;
+    }
+
+    /** The ports of the last start, with the changes of etcd's members since. */
+    public Ports ports() {
+        return saved.ports();
     }
 
     /** etcd's present and removed members; empty before the first start. */
     public List<MemberSlot> slots() {
-        List<MemberSlot> changed = MemberFile.slots(dir);
-        if (!changed.isEmpty()) {
-            return changed;
-        }
-        List<Integer> clients = clientPorts();
-        List<Integer> peers = peerPorts();
-        return IntStream.range(0, peers.size())
-                .mapToObj(i ->
-                        new MemberSlot(
-                                i + 1,
-                                i < clients.size() ? clients.get(i) : 0,
-                                peers.get(i),
-                                MemberSlot.Role.VOTER))
-                .toList();
-    }
-
-    /** The client ports of the original members, without those that were added later. */
-    private List<Integer> clientPorts() {
-        List<MemberSlot> changed = MemberFile.slots(dir);
-        List<Integer> ports = changed.isEmpty() ? ports(CLIENT_PORTS) : firstClientPorts(changed);
-        return ports.isEmpty()
-                ? UpOptions.usual(dir).withMembers(members()).etcdClientPorts()
-                : ports;
-    }
-
-    private List<Integer> firstClientPorts(List<MemberSlot> slots) {
-        return slots.stream().limit(members()).map(MemberSlot::clientPort).toList();
+        return saved.ports().members();
     }
 
     /** The peer ports that the cluster began with; empty before the first start. */
-    public List<Integer> peerPorts() {
-        return ports(PEER_PORTS);
+    List<Integer> peerPorts() {
+        return saved.origin().peerPorts();
     }
 
-    /**
-     * The identity that holds the leader leases. It survives restarts, so that a new start renews
-     * its own leases.
-     */
+    /** The identity that holds the leader leases. */
     public String identity() {
-        return values.getProperty(IDENTITY, "");
-    }
-
-    /** The number of simulated nodes for a start without that flag. */
-    public int usualNodes() {
-        return number(USUAL_NODES, UpOptions.usual(dir).nodes());
-    }
-
-    void adopt(String identity, int nodes) {
-        values.setProperty(USUAL_NODES, String.valueOf(nodes));
-        if (!identity.isEmpty()) {
-            values.setProperty(IDENTITY, identity);
-        }
-    }
-
-    /** The API server's EncryptionConfiguration at the last start, which may be the user's own. */
-    public Path encryptionConfig() {
-        Optional<Manifests> manifests = Manifests.of(dir);
-        Path given = dir.resolve(values.getProperty(ENCRYPTION, "pki/" + Swap.KEYS));
-        return manifests.isEmpty()
-                ? given
-                : manifests.get().path("kube-apiserver", ENCRYPTION).orElse(given);
-    }
-
-    /** The user's own EncryptionConfigurations at earlier starts, newest first. */
-    public List<Path> formerEncryptionConfigs() {
-        return values.getProperty(FORMER_ENCRYPTION, "").lines().map(dir::resolve).toList();
-    }
-
-    private void setEncryptionConfig(ComponentOptions components) {
-        Path usual = dir.resolve("pki").resolve(Swap.KEYS);
-        if (exists) {
-            values.setProperty(
-                    FORMER_ENCRYPTION,
-                    Stream.concat(Stream.of(encryptionConfig()), formerEncryptionConfigs().stream())
-                            .filter(file -> !file.equals(usual))
-                            .distinct()
-                            .map(this::portable)
-                            .collect(Collectors.joining("\n")));
-        }
-        values.remove(ENCRYPTION);
-        for (String name : new ExtraArgs(components, "kube-apiserver").list(ENCRYPTION)) {
-            values.setProperty(ENCRYPTION, portable(Path.of(name)));
-        }
-    }
-
-    /** Other processes have another current folder, and may have the data directory elsewhere. */
-    private String portable(Path given) {
-        Path file = given.toAbsolutePath().normalize();
-        return (file.startsWith(dir) ? dir.relativize(file) : file).toString();
-    }
-
-    /** The flags of the last start; empty if it hasn't recorded them. */
-    public List<String> flags() {
-        return values.getProperty(FLAGS, "").lines().toList();
-    }
-
-    public List<String> missingImages() {
-        return flags().stream()
-                .filter(flag -> flag.startsWith("--missing-images="))
-                .map(flag -> flag.split("=", 2)[1])
-                .toList();
-    }
-
-    /** The flags that repeat the last start from any folder; empty if no command may do that. */
-    public List<String> restartFlags() {
-        List<String> lines = values.getProperty(RESTART, "").lines().toList();
-        // The first line names the process, because a start of an older release keeps this entry.
-        return !lines.isEmpty() && lines.getFirst().equals(values.getProperty(PROCESS))
-                ? lines.subList(1, lines.size())
-                : List.of();
-    }
-
-    void setFlags(List<String> flags, List<String> restart) {
-        values.setProperty(RESTART, ProcessId.current().text() + "\n" + String.join("\n", restart));
-        values.setProperty(FLAGS, String.join("\n", flags));
-    }
-
-    /** The process that was started last. */
-    public ProcessId process() {
-        return ProcessId.parse(values.getProperty(PROCESS, ""));
-    }
-
-    /**
-     * The options of the last start, with the ports that it took; defaults where nothing is known.
-     */
-    public UpOptions lastStart() {
-        UpOptions usual = UpOptions.usual(dir).withMembers(members());
-        return new UpOptions(
-                dir,
-                members(),
-                number(NODES, usual.nodes()),
-                values.getProperty(BIND_ADDRESS, usual.bindAddress()),
-                number(APISERVER_PORT, usual.apiserverPort()),
-                clientPorts(),
-                peerPorts().isEmpty() ? usual.etcdPeerPorts() : peerPorts(),
-                number(CONTROLLER_MANAGER_PORT, usual.controllerManagerPort()),
-                number(SCHEDULER_PORT, usual.schedulerPort()),
-                insecureEtcd(),
-                values.getProperty(MEDIA_TYPE, usual.storageMediaType()),
-                number(VERBOSITY, usual.verbosity()),
-                Boolean.parseBoolean(values.getProperty(TEMPORARY)),
-                words(SANS),
-                workers(),
-                components());
-    }
-
-    private ComponentOptions components() {
-        Map<String, List<String>> args = new HashMap<>();
-        for (String program : ComponentOptions.PROGRAMS) {
-            args.put(program, values.getProperty(program + ARGS, "").lines().toList());
-        }
-        return new ComponentOptions(
-                Boolean.parseBoolean(values.getProperty(API_ONLY)),
-                args,
-                Boolean.parseBoolean(values.getProperty(CHECK_PODS, "true")));
-    }
-
-    private void setComponents(ComponentOptions components) {
-        values.setProperty(API_ONLY, String.valueOf(components.apiOnly()));
-        values.setProperty(CHECK_PODS, String.valueOf(components.checkPods()));
-        for (String program : ComponentOptions.PROGRAMS) {
-            values.setProperty(program + ARGS, String.join("\n", components.args(program)));
-        }
-    }
-
-    /** The real workers of the last start. */
-    public WorkerOptions workers() {
-        return new WorkerOptions(
-                values.getProperty(ADVERTISE_HOST, ""),
-                values.getProperty(ADVERTISE_ADDRESS, ""),
-                words(EXTERNAL_WORKERS),
-                number(WORKERS, 0),
-                values.getProperty(WORKER_IMAGE, ""),
-                Boolean.parseBoolean(values.getProperty(ISOLATE_WORKERS)),
-                words(ADDONS));
-    }
-
-    private void setWorkers(WorkerOptions workers) {
-        values.setProperty(ADVERTISE_HOST, workers.host());
-        values.setProperty(ADVERTISE_ADDRESS, workers.address());
-        values.setProperty(EXTERNAL_WORKERS, String.join(",", workers.external()));
-        values.setProperty(WORKERS, String.valueOf(workers.containers()));
-        values.setProperty(WORKER_IMAGE, workers.image());
-        values.setProperty(ISOLATE_WORKERS, String.valueOf(workers.isolated()));
-        values.setProperty(ADDONS, String.join(",", workers.addons()));
-    }
-
-    private List<String> words(String key) {
-        return Stream.of(values.getProperty(key, "").split(","))
-                .filter(word -> !word.isEmpty())
-                .toList();
-    }
-
-    private int number(String key, int otherwise) {
-        String text = values.getProperty(key);
-        try {
-            return text == null ? otherwise : Integer.parseInt(text);
-        } catch (NumberFormatException e) {
-            throw damaged(key, text, e);
-        }
-    }
-
-    private List<Integer> ports(String key) {
-        List<Integer> ports = new ArrayList<>();
-        String text = values.getProperty(key, "");
-        for (String port : text.split(",")) {
-            try {
-                if (!port.isEmpty()) {
-                    ports.add(Integer.valueOf(port));
-                }
-            } catch (NumberFormatException e) {
-                throw damaged(key, text, e);
-            }
-        }
-        return ports;
-    }
-
-    private UserException damaged(String key, String text, NumberFormatException e) {
-        return new UserException(
-                "%s has %s=%s, which isn't a number: correct it there"
-                        .formatted(dir.resolve(FILE), key, text),
-                e);
-    }
-
-    /** Records a start on these ports. */
-    void write(UpOptions options, Ports ports, String host) throws IOException {
-        if (MemberFile.exists(dir)) {
-            MemberFile.write(dir, ports.members());
-        }
-        values.putIfAbsent(MEMBERS, String.valueOf(options.members()));
-        values.setProperty(INSECURE, String.valueOf(options.insecureEtcd()));
-        values.putIfAbsent(
-                PEER_PORTS, commas(ports.members().stream().map(MemberSlot::peerPort).toList()));
-        values.putIfAbsent(IDENTITY, newIdentity(host));
-        values.setProperty(NODES, String.valueOf(options.nodes()));
-        values.setProperty(BIND_ADDRESS, options.bindAddress());
-        values.setProperty(SANS, String.join(",", options.sans()));
-        values.setProperty(APISERVER_PORT, String.valueOf(ports.apiserver()));
-        values.setProperty(CLIENT_PORTS, commas(firstClientPorts(ports.members())));
-        values.setProperty(CONTROLLER_MANAGER_PORT, String.valueOf(ports.controllerManager()));
-        values.setProperty(SCHEDULER_PORT, String.valueOf(ports.scheduler()));
-        values.setProperty(MEDIA_TYPE, options.storageMediaType());
-        values.setProperty(VERBOSITY, String.valueOf(options.verbosity()));
-        values.setProperty(TEMPORARY, String.valueOf(options.temporary()));
-        values.setProperty(PROCESS, ProcessId.current().text());
-        setComponents(options.components());
-        setEncryptionConfig(options.components());
-        if (options.workers().enabled()) {
-            setWorkers(options.workers());
-        }
-        Path part = dir.resolve(FILE + ".part");
-        try (OutputStream out = Files.newOutputStream(part)) {
-            values.store(out, "Settings that a restart keeps, and those of the last start.");
-        }
-        Platform.current().rename(part, dir.resolve(FILE));
+        return saved.origin().identity();
     }
 
     public static String newIdentity(String host) {
         return host + "_" + UUID.randomUUID();
     }
 
-    static String commas(List<Integer> ports) {
-        return String.join(",", ports.stream().map(String::valueOf).toList());
+    /** The options of the next start, for flags that aren't given. */
+    public ClusterSpec usual() {
+        return ClusterSpec.usual(dir)
+                .withMembers(members())
+                .withNodes(saved.origin().nodes())
+                .withWorkers(workers())
+                .with(draft -> draft.insecureEtcd = insecureEtcd());
+    }
+
+    /** What the last start was asked to do. */
+    public ClusterSpec asked() {
+        ClusterSpec spec = saved.spec().in(dir);
+        return spec.withArgs(resolved(spec.components().args()));
+    }
+
+    /** Like {@link #asked}, but with the ports that it took. */
+    public ClusterSpec lastStart() {
+        Ports taken = ports();
+        ClusterSpec asked = asked().withMembers(members());
+        return taken.members().isEmpty()
+                ? asked
+                : asked.with(draft -> {
+                    draft.apiserverPort = taken.apiserver();
+                    draft.etcdClientPorts =
+                            slots().stream().limit(members()).map(MemberSlot::clientPort).toList();
+                    draft.etcdPeerPorts = peerPorts();
+                    draft.controllerManagerPort = taken.controllerManager();
+                    draft.schedulerPort = taken.scheduler();
+                });
+    }
+
+    /** Gives each component that runs, and for which no flags are given, those that it has kept. */
+    public ClusterSpec withKeptArgs(ClusterSpec asked) {
+        ComponentOptions components = asked.components();
+        Map<String, List<String>> args = resolved(saved.keptArgs());
+        args.keySet().removeIf(program -> !components.runs(program));
+        args.putAll(components.args());
+        args.values().removeIf(List::isEmpty);
+        String prefix = saved.origin().etcdPrefix();
+        if (!prefix.isEmpty() && !ExtraArgs.namesEtcdPrefix(asked.withArgs(args).components())) {
+            args.merge(
+                    "kube-apiserver",
+                    List.of("etcd-prefix=" + prefix),
+                    (given, more) -> Stream.concat(given.stream(), more.stream()).toList());
+        }
+        return asked.withArgs(args);
+    }
+
+    private Map<String, List<String>> resolved(Map<String, List<String>> args) {
+        return SavedSpec.withPaths(args, path -> dir.resolve(path).toString());
+    }
+
+    /** The API server's EncryptionConfiguration at the last start, which may be the user's own. */
+    public Path encryptionConfig() {
+        List<String> named =
+                new ExtraArgs(asked().components(), "kube-apiserver").list(Manifests.ENCRYPTION);
+        Path given =
+                named.isEmpty() ? dir.resolve("pki").resolve(Swap.KEYS) : Path.of(named.getLast());
+        return Manifests.of(dir)
+                .flatMap(all -> all.path("kube-apiserver", Manifests.ENCRYPTION))
+                .orElse(given);
+    }
+
+    /** The user's own EncryptionConfigurations at earlier starts, newest first. */
+    public List<Path> formerEncryptionConfigs() {
+        return saved.formerKeys().stream().map(dir::resolve).toList();
+    }
+
+    /** What is remembered once a start has taken these ports. */
+    SavedSpec started(ClusterSpec spec, Ports ports, @Nullable FirstStart first) {
+        Map<String, List<String>> args =
+                SavedSpec.withPaths(
+                        spec.components().args(), path -> SavedSpec.portable(dir, Path.of(path)));
+        SavedSpec.Origin origin = saved.origin();
+        Path usualKeys = dir.resolve("pki").resolve(Swap.KEYS);
+        return new SavedSpec(
+                spec.withArgs(args).draft(),
+                ports,
+                new SavedSpec.Origin(
+                        identity().isEmpty()
+                                ? newIdentity(Platform.current().hostName())
+                                : identity(),
+                        peerPorts().isEmpty()
+                                ? ports.members().stream().map(MemberSlot::peerPort).toList()
+                                : peerPorts(),
+                        origin.nodes(),
+                        origin.etcdPrefix()),
+                saved.keptArgs(),
+                Stream.concat(Stream.of(encryptionConfig()), formerEncryptionConfigs().stream())
+                        .filter(file -> !file.equals(usualKeys))
+                        .distinct()
+                        .map(file -> SavedSpec.portable(dir, file))
+                        .toList(),
+                first);
     }
 }

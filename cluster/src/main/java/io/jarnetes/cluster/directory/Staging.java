@@ -1,7 +1,7 @@
 package io.jarnetes.cluster.directory;
 
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.etcd.storage.disk.Disk;
-import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Folders;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -1,6 +1,6 @@
 package io.jarnetes.cluster.directory;
 
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.text.UserException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

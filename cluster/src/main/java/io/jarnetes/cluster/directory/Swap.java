@@ -3,9 +3,9 @@ package io.jarnetes.cluster.directory;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.cluster.manifests.ManifestWriter;
 import io.jarnetes.cluster.manifests.Manifests;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.etcd.storage.disk.DiskException;
-import io.jarnetes.launcher.text.UserException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -84,7 +84,7 @@ public final class Swap {
             Manifests.of(dir)
                     .map(ManifestWriter::new)
                     .ifPresent(writer ->
-                            MemberFile.folders(dir)
+                            MemberFolders.in(dir)
                                     .forEach(folder ->
                                             writer.useUsualFolder(
                                                     String.valueOf(folder.getFileName()))));

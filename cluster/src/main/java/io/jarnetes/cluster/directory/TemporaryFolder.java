@@ -1,7 +1,7 @@
 package io.jarnetes.cluster.directory;
 
 import io.jarnetes.base.output.Sentence;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.os.Folders;
 import io.jarnetes.os.Platform;
 import io.jarnetes.os.UserShell;

@@ -1,6 +1,6 @@
 /**
- * The data directory: who holds it, and which ports, processes and options belong to it. What a
- * process has written there is no longer trusted once that process has ended.
+ * The data directory: who holds it, and which ports and options belong to it. Apart from etcd's
+ * members and the last error, its state is no longer trusted once its process has ended.
  */
 @NullMarked
 package io.jarnetes.cluster.directory;

@@ -1,11 +1,10 @@
 package io.jarnetes.cluster.keys;
 
 import io.jarnetes.cluster.components.CommandLines;
-import io.jarnetes.cluster.directory.Remembered;
+import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.WorkerFiles;
 import io.jarnetes.cluster.network.BindAddress;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.WorkerOptions;
+import io.jarnetes.cluster.spec.WorkerOptions;
 import io.jarnetes.pki.Algorithm;
 import io.jarnetes.pki.JoinFiles;
 import io.jarnetes.pki.PkiCheck;
@@ -15,24 +14,21 @@ import io.jarnetes.pki.PkiRepair;
 import io.jarnetes.pki.Profile;
 import io.jarnetes.pki.Profiles;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** The certificates and kubeconfigs that a start with these options needs. */
-public record ClusterPki(UpOptions options, CommandLines lines) {
+/** The certificates and kubeconfigs that a start with these command lines needs. */
+public record ClusterPki(CommandLines lines) {
 
     public static ClusterPki ofLastStart(Path dir) {
-        Remembered remembered = Remembered.read(dir);
-        return new ClusterPki(remembered.lastStart(), CommandLines.ofLastStart(dir, remembered));
+        return new ClusterPki(CommandLines.ofLastStart(dir));
     }
 
     public PkiDirectory directory() {
-        return new PkiDirectory(lines.pki(), Clock.systemUTC(), new SecureRandom());
+        return DataDirectory.pki(lines.spec().dataDir());
     }
 
     public List<String> nodes() {
@@ -41,11 +37,14 @@ public record ClusterPki(UpOptions options, CommandLines lines) {
 
     /** The options for new certificates, including the servers' extra host names. */
     public PkiOptions pkiOptions() {
-        WorkerOptions workers = options.workers();
+        WorkerOptions workers = lines.spec().workers();
         List<String> advertised =
                 workers.enabled() ? List.of(workers.host(), workers.address()) : List.of();
         List<String> hosts =
-                Stream.of(BindAddress.of(options.bindAddress()).names(), options.sans(), advertised)
+                Stream.of(
+                                BindAddress.of(lines.spec().bindAddress()).names(),
+                                lines.spec().sans(),
+                                advertised)
                         .flatMap(List::stream)
                         .distinct()
                         .toList();
@@ -64,7 +63,7 @@ public record ClusterPki(UpOptions options, CommandLines lines) {
 
     private List<Profile> profiles(List<String> nodes, List<String> hosts) {
         List<Profile> profiles = new ArrayList<>(Profiles.all(nodes, hosts));
-        if (options.workers().enabled()) {
+        if (lines.spec().workers().enabled()) {
             profiles.addAll(Profiles.forWorkers());
         }
         return profiles;
@@ -90,8 +89,8 @@ public record ClusterPki(UpOptions options, CommandLines lines) {
 
     private boolean isUsed(String owner) {
         return owner.equals("kube-proxy")
-                ? options.workers().enabled()
-                : !(owner.contains("etcd") && options.insecureEtcd());
+                ? lines.spec().workers().enabled()
+                : !(owner.contains("etcd") && lines.spec().insecureEtcd());
     }
 
     /**
@@ -107,12 +106,12 @@ public record ClusterPki(UpOptions options, CommandLines lines) {
      * @param report receives instructions if the workers get a new CA certificate
      */
     public void writeWorkerFiles(Consumer<String> report) {
-        if (!options.workers().enabled()) {
+        if (!lines.spec().workers().enabled()) {
             return;
         }
-        WorkerFiles files = new WorkerFiles(options.dataDir());
+        WorkerFiles files = new WorkerFiles(lines.spec().dataDir());
         boolean newAuthority = new JoinFiles(files.join()).hasOutdatedAuthority(directory());
-        files.write(directory(), lines.apiserverUrl(options.workers().host()));
+        files.write(directory(), lines.apiserverUrl(lines.spec().workers().host()));
         if (newAuthority) {
             report.accept(
                     files.join()

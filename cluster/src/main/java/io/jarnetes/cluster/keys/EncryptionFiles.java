@@ -6,7 +6,7 @@ import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.PrivateFile;
 import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.cluster.directory.Swap;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.os.Folders;
 import io.jarnetes.os.Platform;
 import io.jarnetes.pki.PkiDirectory;

@@ -7,7 +7,7 @@ import io.jarnetes.cluster.directory.PrivateFile;
 import io.jarnetes.cluster.directory.Prompt;
 import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.cluster.observe.Observer;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.text.UserException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Base64;

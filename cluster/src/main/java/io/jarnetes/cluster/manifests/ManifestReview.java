@@ -1,7 +1,7 @@
 package io.jarnetes.cluster.manifests;
 
+import io.jarnetes.cluster.spec.ComponentOptions;
 import io.jarnetes.cluster.text.UserFlag;
-import io.jarnetes.launcher.ComponentOptions;
 import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.Collection;

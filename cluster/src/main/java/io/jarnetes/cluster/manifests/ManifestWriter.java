@@ -1,9 +1,9 @@
 package io.jarnetes.cluster.manifests;
 
 import io.jarnetes.base.KubernetesBuild;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
 import io.jarnetes.kubemodel.Trees;
-import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.text.Digests;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.jarnetes.cluster.manifests;
 
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.spec.ComponentOptions;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.kubemodel.Trees;
-import io.jarnetes.launcher.ComponentOptions;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Folders;
 import io.jarnetes.os.Platform;
 import java.io.IOException;
@@ -206,7 +206,7 @@ public record Manifests(Path dir) {
      * Copies --leader-elect, --controllers and --etcd-prefix from the manifests into the options,
      * so that checks know which Leases, ServiceAccounts and keys to expect.
      */
-    public static UpOptions followed(UpOptions options) {
+    public static ClusterSpec followed(ClusterSpec options) {
         Manifests all = of(options.dataDir()).orElse(null);
         if (all == null) {
             return options;

@@ -1,10 +1,10 @@
 package io.jarnetes.cluster.members;
 
 import io.jarnetes.cluster.directory.MemberData;
-import io.jarnetes.cluster.directory.MemberFile;
-import io.jarnetes.cluster.directory.MemberList;
+import io.jarnetes.cluster.directory.MemberFolders;
 import io.jarnetes.cluster.manifests.Manifest;
 import io.jarnetes.cluster.manifests.Manifests;
+import io.jarnetes.cluster.state.MemberList;
 import io.jarnetes.etcd.storage.membership.Member;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -32,7 +32,7 @@ record Applicant(Manifest manifest, Path dir) {
         Path folder = Manifests.memberFolder(dir, name);
         if (MemberData.hasFiles(folder)) {
             return Optional.of(
-                    MemberFile.sharedFolder(dir, name)
+                    MemberFolders.shared(dir, name)
                             .orElse(
                                     folder
                                             + " still has the data of an earlier member; move it away"));

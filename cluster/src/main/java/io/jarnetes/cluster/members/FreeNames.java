@@ -1,7 +1,7 @@
 package io.jarnetes.cluster.members;
 
 import io.jarnetes.cluster.components.CommandLines;
-import io.jarnetes.cluster.directory.MemberSlot;
+import io.jarnetes.cluster.state.MemberSlot;
 import io.jarnetes.etcd.storage.membership.Member;
 import java.nio.file.Files;
 import java.nio.file.Path;

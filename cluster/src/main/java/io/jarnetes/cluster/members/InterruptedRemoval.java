@@ -2,7 +2,7 @@ package io.jarnetes.cluster.members;
 
 import io.jarnetes.cluster.components.CommandLines;
 import io.jarnetes.cluster.directory.MemberData;
-import io.jarnetes.cluster.directory.MemberSlot;
+import io.jarnetes.cluster.state.MemberSlot;
 import io.jarnetes.etcd.raft.message.ConfChange;
 import io.jarnetes.etcd.raft.message.ConfChangeType;
 import io.jarnetes.etcd.raft.message.Entry;

@@ -12,21 +12,20 @@ import io.jarnetes.cluster.components.EtcdMembers;
 import io.jarnetes.cluster.components.Switches;
 import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.EarlierCopies;
-import io.jarnetes.cluster.directory.FaultFile;
 import io.jarnetes.cluster.directory.LastRestore;
 import io.jarnetes.cluster.directory.Logs;
 import io.jarnetes.cluster.directory.MemberData;
-import io.jarnetes.cluster.directory.MemberList;
-import io.jarnetes.cluster.directory.MemberSlot;
 import io.jarnetes.cluster.directory.Policy;
 import io.jarnetes.cluster.directory.Prompt;
 import io.jarnetes.cluster.directory.Swap;
 import io.jarnetes.cluster.manifests.Manifest;
 import io.jarnetes.cluster.manifests.Manifests;
+import io.jarnetes.cluster.state.ComponentStatus.State;
+import io.jarnetes.cluster.state.Event;
+import io.jarnetes.cluster.state.MemberList;
+import io.jarnetes.cluster.state.MemberSlot;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.etcd.storage.membership.RaftCluster;
-import io.jarnetes.launcher.ComponentStatus.State;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -75,15 +74,14 @@ public final class MemberStarts implements Switches.NewMembers, AutoCloseable {
      * @param onEndpoints runs when the members' client URLs may have changed
      */
     public MemberStarts(
-            Path dir,
             Policy policy,
-            UpOptions options,
             CommandLines lines,
             Components components,
             EtcdMembers members,
             Consumer<String> notices,
+            Consumer<Event> events,
             Runnable onEndpoints) {
-        this.dir = dir;
+        this.dir = lines.spec().dataDir();
         this.policy = policy;
         this.lines = lines;
         this.components = components;
@@ -92,13 +90,7 @@ public final class MemberStarts implements Switches.NewMembers, AutoCloseable {
         this.onEndpoints = onEndpoints;
         this.membership =
                 new Membership(
-                        dir,
-                        policy,
-                        options,
-                        lines,
-                        members::isAuthEnabled,
-                        notices,
-                        this::changed);
+                        policy, lines, members::isAuthEnabled, notices, events, this::changed);
         this.replaced = membership.replaced();
         this.clients = new StaleClients(lines, components, notices);
         ourServers.add(lines.etcdServersFlag());
@@ -396,14 +388,7 @@ public final class MemberStarts implements Switches.NewMembers, AutoCloseable {
     private void retire(String name) {
         components.remove(name);
         members.forget(name);
-        var faults = FaultFile.faults(dir);
-        try {
-            if (faults.remove(name) != null) {
-                FaultFile.write(dir, faults);
-            }
-        } catch (IOException e) {
-            warn(e);
-        }
+        components.publish();
     }
 
     /** Stops following etcd: later changes neither rewrite jarnetes.env nor start a member. */

@@ -1,10 +1,10 @@
 package io.jarnetes.cluster.members;
 
 import io.jarnetes.cluster.components.CommandLines;
-import io.jarnetes.cluster.directory.MemberSlot;
 import io.jarnetes.cluster.directory.Ports;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.state.MemberSlot;
 import io.jarnetes.etcd.storage.membership.Member;
-import io.jarnetes.launcher.UpOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,13 +12,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Decides which peer URLs {@code up} can listen at, and finds ports for new members. */
-record MemberUrls(UpOptions options, CommandLines lines) {
+record MemberUrls(CommandLines lines) {
 
     private static final Pattern LOOPBACK =
             Pattern.compile("(https?)://(?:127\\.0\\.0\\.1|localhost):([1-9][0-9]{0,4})");
 
     private String scheme() {
-        return options.insecureEtcd() ? "http" : "https";
+        return lines.spec().insecureEtcd() ? "http" : "https";
     }
 
     /** The port of a member's peer URL; 0 if {@code up} can't listen at such a URL. */
@@ -51,14 +51,14 @@ record MemberUrls(UpOptions options, CommandLines lines) {
 
     /** A stopped component still needs its ports. */
     private boolean isFree(int port) {
-        return !lines.ports().has(port) && Ports.isFree(UpOptions.LOOPBACK, port);
+        return !lines.ports().has(port) && Ports.isFree(ClusterSpec.LOOPBACK, port);
     }
 
     /** The likely peer ports for a name: the port that it last had, and its default port. */
     List<Integer> peerPortsOf(String name) {
         List<Integer> ports = new ArrayList<>();
         lines.slot(name).ifPresent(slot -> ports.add(slot.peerPort()));
-        UpOptions.peerPorts(UpOptions.MOST_MEMBERS).stream()
+        ClusterSpec.peerPorts(ClusterSpec.MOST_MEMBERS).stream()
                 .skip(MemberSlot.numberOf(name) - 1L)
                 .limit(1)
                 .forEach(ports::add);
@@ -69,12 +69,12 @@ record MemberUrls(UpOptions options, CommandLines lines) {
     String freePeerUrl(String name, List<Member> others) {
         // A cluster on ephemeral ports must leave the default ports to other clusters.
         List<Integer> wanted =
-                options.etcdPeerPorts().isEmpty()
+                lines.spec().etcdPeerPorts().isEmpty()
                         ? lines.slot(name).map(MemberSlot::peerPort).stream().toList()
                         : peerPortsOf(name);
         return lines.peerUrl(
                 Ports.firstFree(
-                        UpOptions.LOOPBACK,
+                        ClusterSpec.LOOPBACK,
                         wanted,
                         port -> lines.ports().has(port) || isPeerPort(port, others)));
     }
@@ -82,9 +82,9 @@ record MemberUrls(UpOptions options, CommandLines lines) {
     int freeClientPort(String name, List<Integer> wanted, List<Member> all) {
         int before = lines.slot(name).map(MemberSlot::clientPort).orElse(0);
         List<Integer> ports = new ArrayList<>(wanted);
-        ports.addAll(Ports.clientPortsFor(options, MemberSlot.numberOf(name), before));
+        ports.addAll(Ports.clientPortsFor(lines.spec(), MemberSlot.numberOf(name), before));
         return Ports.firstFree(
-                options.bindAddress(),
+                lines.spec().bindAddress(),
                 ports,
                 port -> lines.ports().has(port) || isPeerPort(port, all));
     }

@@ -1,25 +1,24 @@
 package io.jarnetes.cluster.members;
 
 import io.jarnetes.base.Failure;
-import io.jarnetes.base.output.Sentence;
 import io.jarnetes.cluster.advice.Cures;
 import io.jarnetes.cluster.components.CommandLines;
 import io.jarnetes.cluster.directory.MemberData;
-import io.jarnetes.cluster.directory.MemberFile;
-import io.jarnetes.cluster.directory.MemberFile.Advice;
-import io.jarnetes.cluster.directory.MemberList;
-import io.jarnetes.cluster.directory.MemberSlot;
-import io.jarnetes.cluster.directory.MemberSlot.Role;
+import io.jarnetes.cluster.directory.MemberFolders;
 import io.jarnetes.cluster.directory.Policy;
 import io.jarnetes.cluster.directory.Prompt;
 import io.jarnetes.cluster.manifests.Manifests;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.state.Event;
+import io.jarnetes.cluster.state.MemberAdvice;
+import io.jarnetes.cluster.state.MemberList;
+import io.jarnetes.cluster.state.MemberSlot;
+import io.jarnetes.cluster.state.MemberSlot.Role;
 import io.jarnetes.cluster.text.Command;
 import io.jarnetes.cluster.text.EtcdRoot;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.etcd.server.apply.LogReplay;
 import io.jarnetes.etcd.storage.membership.Member;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.text.UserException;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,6 +50,7 @@ final class Membership {
     private final ReplacedData replaced = new ReplacedData();
     private final Supplier<EtcdRoot> root;
     private final Consumer<String> notices;
+    private final Consumer<Event> events;
     private final Runnable onChange;
 
     /** The ID of each slot's member. etcd learns a new member's name only when it has joined. */
@@ -69,20 +69,20 @@ final class Membership {
      * @param onChange runs under this object's lock, after the slots have changed
      */
     Membership(
-            Path dir,
             Policy policy,
-            UpOptions options,
             CommandLines lines,
             BooleanSupplier authEnabled,
             Consumer<String> notices,
+            Consumer<Event> events,
             Runnable onChange) {
-        this.dir = dir;
+        this.events = events;
+        this.dir = lines.spec().dataDir();
         this.policy = policy;
         this.lines = lines;
-        this.urls = new MemberUrls(options, lines);
+        this.urls = new MemberUrls(lines);
         this.freeNames = new FreeNames(dir, lines, urls);
         this.oneCluster = new OneCluster(dir, policy, lines::members);
-        EtcdRoot login = options.insecureEtcd() ? EtcdRoot.PASSWORD : EtcdRoot.CERTIFICATE;
+        EtcdRoot login = lines.spec().insecureEtcd() ? EtcdRoot.PASSWORD : EtcdRoot.CERTIFICATE;
         this.root = () -> authEnabled.getAsBoolean() ? login : EtcdRoot.NOT_NEEDED;
         this.notices = notices;
         this.onChange = onChange;
@@ -210,23 +210,24 @@ final class Membership {
         if (slots.equals(lines.ports().members())) {
             return;
         }
-        try {
-            MemberFile.write(dir, slots);
-        } catch (IOException e) {
-            notices.accept(
-                    "other commands can't see that etcd's members have changed: " + Sentence.of(e));
-        }
+        events.accept(new Event.MembersPlaced(slots, true));
         lines.use(slots);
         onChange.run();
     }
 
-    private void recordUnstarted(List<Advice> advice) {
-        try {
-            MemberFile.writeUnstarted(dir, advice, policy);
-        } catch (IOException e) {
-            notices.accept(
-                    "`status` can't show the members that haven't started: " + Sentence.of(e));
-        }
+    private void recordUnstarted(List<MemberAdvice> advice) {
+        events.accept(
+                new Event.MembersAdded(
+                        advice.stream()
+                                .map(each ->
+                                        policy.explains()
+                                                ? each
+                                                : new MemberAdvice(
+                                                        each.name(),
+                                                        each.learner(),
+                                                        each.cause(),
+                                                        List.of()))
+                                .toList()));
     }
 
     /** The added members that have no slot yet. */
@@ -238,11 +239,11 @@ final class Membership {
                 .toList();
     }
 
-    private List<Advice> adviceForUnstarted() {
-        List<Advice> all = new ArrayList<>();
+    private List<MemberAdvice> adviceForUnstarted() {
+        List<MemberAdvice> all = new ArrayList<>();
         for (Member member : unstarted()) {
             freeNames
-                    .nameFor(member, all.stream().map(Advice::name).toList())
+                    .nameFor(member, all.stream().map(MemberAdvice::name).toList())
                     .ifPresent(name -> all.add(advice().unstarted(name, member)));
         }
         return all;
@@ -266,7 +267,7 @@ final class Membership {
             lines.ports().members().stream()
                     .filter(slot -> !slot.isMember() && slot.peerPort() == urls.peerPort(member))
                     .filter(slot -> !MemberData.hasFiles(lines.member(slot).folder()))
-                    .filter(_ -> lines.members().size() < UpOptions.MOST_MEMBERS)
+                    .filter(_ -> lines.members().size() < ClusterSpec.MOST_MEMBERS)
                     .findFirst()
                     .ifPresent(slot -> assign(slot.name(), member));
         }
@@ -283,9 +284,10 @@ final class Membership {
         Member member =
                 freeNames
                         .memberFor(name, unstarted())
-                        .orElseThrow(() -> refusal(advice().notAdded(name).clearing(dir)));
+                        .orElseThrow(() ->
+                                refusal(MemberFolders.clearing(dir, advice().notAdded(name))));
         if (MemberData.hasFiles(folder) || advice().obstacle(name, member).isPresent()) {
-            throw refusal(advice().unstarted(name, member).clearing(dir));
+            throw refusal(MemberFolders.clearing(dir, advice().unstarted(name, member)));
         }
         assign(name, member);
     }
@@ -307,7 +309,7 @@ final class Membership {
         Optional<String> obstacle =
                 applicant
                         .obstacle(list)
-                        .or(() -> advice().obstacle(name, member).map(Advice::cause));
+                        .or(() -> advice().obstacle(name, member).map(MemberAdvice::cause));
         if (obstacle.isPresent()) {
             throw new UserException(obstacle.get());
         }
@@ -316,10 +318,10 @@ final class Membership {
     }
 
     private void requireRoom() {
-        if (lines.members().size() >= UpOptions.MOST_MEMBERS) {
+        if (lines.members().size() >= ClusterSpec.MOST_MEMBERS) {
             throw new UserException(
                     "`up` runs at most %d members of etcd; remove one with `etcdctl member remove ID`"
-                            .formatted(UpOptions.MOST_MEMBERS));
+                            .formatted(ClusterSpec.MOST_MEMBERS));
         }
     }
 
@@ -354,7 +356,8 @@ final class Membership {
         MemberSlot slot =
                 lines.slot(name)
                         .filter(MemberSlot::isMember)
-                        .orElseThrow(() -> refusal(advice().notAdded(name).clearing(dir)));
+                        .orElseThrow(() ->
+                                refusal(MemberFolders.clearing(dir, advice().notAdded(name))));
         if (othersRun && survivor().filter(each -> each.forces(name)).isPresent()) {
             throw new UserException(name + " can't force a new cluster while other members run");
         }
@@ -451,11 +454,11 @@ final class Membership {
                 new Cures(dir, Files::exists));
     }
 
-    private UserException refusal(Advice advice) {
+    private UserException refusal(MemberAdvice advice) {
         return refusal(Failure.Kind.CANNOT_JOIN, advice);
     }
 
-    private UserException refusal(Failure.Kind kind, Advice advice) {
+    private UserException refusal(Failure.Kind kind, MemberAdvice advice) {
         return new UserException(new Failure(kind, "", advice.cause(), cure(advice.commands())));
     }
 

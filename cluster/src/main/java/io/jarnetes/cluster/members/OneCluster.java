@@ -7,13 +7,13 @@ import io.jarnetes.cluster.advice.Cures;
 import io.jarnetes.cluster.components.CommandLines;
 import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.MemberData;
-import io.jarnetes.cluster.directory.MemberFile;
-import io.jarnetes.cluster.directory.MemberList;
+import io.jarnetes.cluster.directory.MemberFolders;
 import io.jarnetes.cluster.directory.Policy;
 import io.jarnetes.cluster.directory.Prompt;
 import io.jarnetes.cluster.directory.Swap;
+import io.jarnetes.cluster.state.MemberList;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.etcd.storage.membership.Member;
-import io.jarnetes.launcher.text.UserException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -43,7 +43,7 @@ public final class OneCluster {
     public static boolean hasData(Path dir) {
         return new Swap(dir).isPending()
                 || !DataDirectory.movedFolders(dir).isEmpty()
-                || MemberFile.folders(dir).stream().anyMatch(MemberData::exists);
+                || MemberFolders.in(dir).stream().anyMatch(MemberData::exists);
     }
 
     /**
@@ -121,7 +121,7 @@ public final class OneCluster {
                 list.isEmpty()
                         ? Stream.concat(
                                         members.get().stream().map(CommandLines.Member::folder),
-                                        MemberFile.folders(dir).stream())
+                                        MemberFolders.in(dir).stream())
                                 .filter(MemberData::hasFiles)
                                 .filter(folder ->
                                         MemberData.read(folder)

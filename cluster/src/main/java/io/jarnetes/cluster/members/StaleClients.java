@@ -3,8 +3,8 @@ package io.jarnetes.cluster.members;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.cluster.components.CommandLines;
 import io.jarnetes.cluster.components.Components;
-import io.jarnetes.cluster.directory.MemberSlot;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.state.MemberSlot;
+import io.jarnetes.cluster.text.UserException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -69,7 +69,7 @@ final class StaleClients {
 
     String announce() {
         String notice =
-                lines.hasWorkers()
+                lines.spec().workers().enabled()
                         ? NOTICE + ". The workers keep running, so restart their kubelets"
                         : NOTICE;
         notices.accept(notice);

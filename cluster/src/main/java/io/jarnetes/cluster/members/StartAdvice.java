@@ -2,9 +2,9 @@ package io.jarnetes.cluster.members;
 
 import io.jarnetes.cluster.advice.Cures;
 import io.jarnetes.cluster.components.CommandLines;
-import io.jarnetes.cluster.directory.MemberFile.Advice;
-import io.jarnetes.cluster.directory.MemberList;
 import io.jarnetes.cluster.directory.Policy;
+import io.jarnetes.cluster.state.MemberAdvice;
+import io.jarnetes.cluster.state.MemberList;
 import io.jarnetes.cluster.text.Command;
 import io.jarnetes.etcd.storage.membership.Member;
 import java.util.ArrayList;
@@ -24,29 +24,29 @@ record StartAdvice(
         Cures cures) {
 
     /** For {@code member start} without an earlier {@code etcdctl member add}. */
-    Advice notAdded(String name) {
+    MemberAdvice notAdded(String name) {
         String cause =
                 urls.lines().slot(name).isPresent()
                         ? name + " was removed from etcd's cluster and hasn't been added again"
                         : "there is no member \"" + name + "\" until it is added to etcd's cluster";
-        return new Advice(
+        return new MemberAdvice(
                 name,
                 false,
                 cause,
                 List.of(Cures.addMember(name, freeUrl(name), false), Cures.startMember(name)));
     }
 
-    Advice unstarted(String name, Member member) {
+    MemberAdvice unstarted(String name, Member member) {
         String cause =
                 "member %x was added to etcd's cluster, but hasn't started".formatted(member.id());
         return obstacle(name, member)
                 .orElseGet(() ->
-                        new Advice(
+                        new MemberAdvice(
                                 name, member.learner(), cause, List.of(Cures.startMember(name))));
     }
 
-    /** Advice if a peer URL keeps this added member from joining; otherwise empty. */
-    Optional<Advice> obstacle(String name, Member member) {
+    /** MemberAdvice if a peer URL keeps this added member from joining; otherwise empty. */
+    Optional<MemberAdvice> obstacle(String name, Member member) {
         // etcdutl's default URL does no harm until a second member needs it.
         Optional<String> unreachable =
                 list.members().stream()
@@ -61,22 +61,22 @@ record StartAdvice(
                     if (canHaveQuorum() && unreachable.isEmpty()) {
                         commands.add(Cures.updateMember(member.id(), freeUrl(name)));
                     } else if (!haveAllWrites()) {
-                        return new Advice(
+                        return new MemberAdvice(
                                 name, member.learner(), withQuorum(cause), compareSources());
                     } else {
                         commands.addAll(cures.saveAndRestore("survivors"));
                         commands.add(Cures.addMember(name, freeUrl(name), member.learner()));
                     }
                     commands.add(Cures.startMember(name));
-                    return new Advice(name, member.learner(), withQuorum(cause), commands);
+                    return new MemberAdvice(name, member.learner(), withQuorum(cause), commands);
                 });
     }
 
     /** For a member that has run, and whose data is gone. */
-    Advice lost(CommandLines.Member lost, Member member, boolean replacementAdded) {
+    MemberAdvice lost(CommandLines.Member lost, Member member, boolean replacementAdded) {
         String name = lost.name();
         String cause = "%s has lost its data in %s".formatted(name, lost.folder());
-        return new Advice(
+        return new MemberAdvice(
                 name,
                 member.learner(),
                 policy.explains() && list.members().size() > 1 ? withQuorum(cause) : cause,

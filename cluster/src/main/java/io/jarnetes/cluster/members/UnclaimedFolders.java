@@ -2,10 +2,10 @@ package io.jarnetes.cluster.members;
 
 import io.jarnetes.cluster.components.CommandLines;
 import io.jarnetes.cluster.directory.MemberData;
-import io.jarnetes.cluster.directory.MemberFile;
-import io.jarnetes.cluster.directory.MemberList;
-import io.jarnetes.cluster.directory.MemberSlot;
+import io.jarnetes.cluster.directory.MemberFolders;
 import io.jarnetes.cluster.manifests.Manifests;
+import io.jarnetes.cluster.state.MemberList;
+import io.jarnetes.cluster.state.MemberSlot;
 import io.jarnetes.etcd.storage.membership.Member;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -23,7 +23,7 @@ final class UnclaimedFolders {
         // A member that a survivor has dropped may have its data in a folder of any name.
         List<String> names =
                 Stream.concat(
-                                MemberFile.folders(dir).stream()
+                                MemberFolders.in(dir).stream()
                                         .map(folder -> String.valueOf(folder.getFileName())),
                                 lines.ports().members().stream().map(MemberSlot::name))
                         .distinct()

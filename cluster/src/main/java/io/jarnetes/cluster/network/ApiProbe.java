@@ -1,10 +1,10 @@
 package io.jarnetes.cluster.network;
 
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubemodel.GoJson;
 import io.jarnetes.kubemodel.Trees;
-import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.text.pem.TlsException;

@@ -1,8 +1,9 @@
 package io.jarnetes.cluster.network;
 
 import io.jarnetes.base.output.Sentence;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.text.Hosts;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.os.Platform;
 import io.netty.util.NetUtil;
 import java.io.IOException;
@@ -33,7 +34,7 @@ public record BindAddress(InetAddress address) {
 
     /** The address at which programs on this machine reach the servers. */
     public String local() {
-        return address.isAnyLocalAddress() ? UpOptions.LOOPBACK : text();
+        return address.isAnyLocalAddress() ? ClusterSpec.LOOPBACK : text();
     }
 
     /** The host that clients on other machines should use; empty if they can't connect. */
@@ -44,7 +45,7 @@ public record BindAddress(InetAddress address) {
     /** The addresses and names that the servers' certificates need, besides the usual ones. */
     public List<String> names() {
         if (address.isLoopbackAddress()) {
-            return text().equals(UpOptions.LOOPBACK) ? List.of() : List.of(text());
+            return text().equals(ClusterSpec.LOOPBACK) ? List.of() : List.of(text());
         }
         List<String> names =
                 new ArrayList<>(
@@ -63,14 +64,14 @@ public record BindAddress(InetAddress address) {
 
     /** Why no server on this machine can listen at this address, and where one can. */
     public Optional<String> fault() {
-        if (text().equals(UpOptions.LOOPBACK)) {
+        if (text().equals(ClusterSpec.LOOPBACK)) {
             return Optional.empty();
         }
         try {
             new ServerSocket(0, 1, address).close();
             return Optional.empty();
         } catch (IOException e) {
-            List<String> usable = new ArrayList<>(List.of(UpOptions.LOOPBACK));
+            List<String> usable = new ArrayList<>(List.of(ClusterSpec.LOOPBACK));
             usable.addAll(Machine.addresses());
             return Optional.of(
                     "--bind-address %s: this machine can't listen there (%s); choose one of %s, or 0.0.0.0 for all of them"

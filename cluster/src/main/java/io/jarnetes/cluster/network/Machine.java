@@ -1,6 +1,6 @@
 package io.jarnetes.cluster.network;
 
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.text.UserException;
 import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.net.Inet6Address;

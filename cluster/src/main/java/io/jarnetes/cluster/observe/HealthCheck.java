@@ -3,11 +3,11 @@ package io.jarnetes.cluster.observe;
 import io.jarnetes.cluster.components.WorkerLines;
 import io.jarnetes.cluster.network.Answer;
 import io.jarnetes.cluster.network.ApiProbe;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.spec.Worker;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.objects.Node;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.text.UserException;
-import io.jarnetes.launcher.workers.Worker;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ public record HealthCheck(Observer observer) {
     private static final long LEASE_PAUSE_NANOS = 250_000_000;
 
     public List<ComponentHealth> rows() {
-        UpOptions options = observer.options();
+        ClusterSpec options = observer.options();
         observer.prefetch(List.of(VERSION, ApiProbe.READY));
         var _ = observer.nodeList();
         List<Supplier<ComponentHealth>> rows = new ArrayList<>();
@@ -53,7 +53,8 @@ public record HealthCheck(Observer observer) {
     private ComponentHealth member(ObservedMember member) {
         String url = member.member().clientUrl();
         if (!member.answers()) {
-            String detail = member.contact().late() ? ApiProbe.noAnswerIn(observer.limit()) : "";
+            String late = member.contact().late() ? ApiProbe.noAnswerIn(observer.limit()) : "";
+            String detail = member.isPaused() ? "paused" : late;
             return ComponentHealth.of(member.name(), member.health(), detail, url);
         }
 

@@ -7,13 +7,14 @@ import io.jarnetes.cluster.network.Answer;
 import io.jarnetes.cluster.network.ApiProbe;
 import io.jarnetes.cluster.observe.UpstreamTexts.Alarm;
 import io.jarnetes.cluster.observe.UpstreamTexts.EtcdError;
+import io.jarnetes.cluster.state.Fault;
 import io.jarnetes.cluster.text.EtcdRoot;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.etcd.ctl.client.ClientConfig;
 import io.jarnetes.etcd.ctl.client.ClientException;
 import io.jarnetes.etcd.ctl.client.Security;
 import io.jarnetes.etcd.ctl.etcdctl.MemberReader;
 import io.jarnetes.etcd.ctl.etcdctl.MemberReader.Status;
-import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.text.pem.Pem;
 import io.jarnetes.text.pem.TlsException;
@@ -141,6 +142,9 @@ public record ObservedMember(Observer observer, CommandLines.Member member) {
     }
 
     private Contact contactAgain() {
+        if (isPaused()) {
+            return new Contact(Health.SILENT, false, Optional.empty());
+        }
         long began = System.nanoTime();
         Health reach;
         try {
@@ -152,6 +156,11 @@ public record ObservedMember(Observer observer, CommandLines.Member member) {
         }
         boolean late = System.nanoTime() - began >= observer.limit().toNanos();
         return new Contact(reach, late, Optional.empty());
+    }
+
+    /** Such a member keeps its connections open, so only a time limit would end a question. */
+    boolean isPaused() {
+        return observer.state().hasFault(name(), Fault.PAUSED);
     }
 
     public boolean answers() {
@@ -246,6 +255,11 @@ public record ObservedMember(Observer observer, CommandLines.Member member) {
     }
 
     private EtcdError quorumReadAgain() {
+        // A leader that is cut off keeps the read waiting until it notices.
+        if (observer.state().hasFault(name(), Fault.CUT_OFF)
+                && !observer.lines().voters().equals(List.of(name()))) {
+            return EtcdError.OTHER;
+        }
         EtcdError error = errorOf(reader()::checkQuorum);
         // A learner makes such a read only for its own health check.
         return error == EtcdError.LEARNER && page("/health?exclude=NOSPACE&exclude=CORRUPT").ok()

@@ -3,24 +3,24 @@ package io.jarnetes.cluster.observe;
 import io.jarnetes.base.Load;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.cluster.components.CommandLines;
+import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.ExtraArgs;
-import io.jarnetes.cluster.directory.Remembered;
+import io.jarnetes.cluster.directory.StateFile;
 import io.jarnetes.cluster.manifests.Manifests;
 import io.jarnetes.cluster.network.Answer;
 import io.jarnetes.cluster.network.ApiProbe;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.state.ClusterState;
 import io.jarnetes.cluster.text.EtcdRoot;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.kubeclient.StoppedException;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Node;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.text.pem.TlsException;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,9 +50,9 @@ public final class Observer implements AutoCloseable {
 
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(5);
 
-    private final UpOptions options;
+    private final ClusterSpec options;
     private final CommandLines lines;
-    private final String identity;
+
     private final Duration limit;
     private final List<ObservedMember> members = new ArrayList<>();
     private final Map<String, CompletableFuture<?>> answers = new ConcurrentHashMap<>();
@@ -75,13 +75,12 @@ public final class Observer implements AutoCloseable {
                     Thread.ofPlatform().name("observer").daemon().factory());
 
     /**
-     * @param identity the holder in our components' Leases
      * @param limit for each request
      */
-    public Observer(UpOptions options, CommandLines lines, String identity, Duration limit) {
-        this.options = Manifests.followed(options);
+    public Observer(CommandLines lines, Duration limit) {
+        this.options = Manifests.followed(lines.spec());
         this.lines = lines;
-        this.identity = identity;
+
         this.limit = limit;
         for (CommandLines.Member member : lines.members()) {
             members.add(new ObservedMember(this, member));
@@ -90,16 +89,12 @@ public final class Observer implements AutoCloseable {
 
     /** Observes the cluster that was last started on a data directory. */
     public static Observer of(Path dir) {
-        Remembered last = Remembered.read(dir);
-        CommandLines lines = CommandLines.ofLastStart(dir, last);
-        Duration limit = Load.stretch(Patience.of(lines).stretch(ANSWER_LIMIT));
-        return new Observer(last.lastStart(), lines, last.identity(), limit);
+        CommandLines lines = CommandLines.ofLastStart(dir);
+        return new Observer(lines, Load.stretch(Patience.of(lines).stretch(ANSWER_LIMIT)));
     }
 
     public static Observer of(Path dir, Duration limit) {
-        Remembered last = Remembered.read(dir);
-        return new Observer(
-                last.lastStart(), CommandLines.ofLastStart(dir, last), last.identity(), limit);
+        return new Observer(CommandLines.ofLastStart(dir), limit);
     }
 
     /** Runs blocking work on its own thread. Closing the observer cancels the result. */
@@ -221,7 +216,7 @@ public final class Observer implements AutoCloseable {
     }
 
     boolean isRenewed(String component, Instant since, Answer lease) {
-        return leases.computeIfAbsent(component, _ -> new LeaderLease(identity))
+        return leases.computeIfAbsent(component, _ -> new LeaderLease(identity()))
                 .isRenewed(LeaderLease.of(lease), since, Instant.now(), options.temporary());
     }
 
@@ -310,7 +305,7 @@ public final class Observer implements AutoCloseable {
     }
 
     PkiDirectory pki() {
-        return new PkiDirectory(lines.pki(), Clock.systemUTC(), new SecureRandom());
+        return DataDirectory.pki(options.dataDir());
     }
 
     public Duration limit() {
@@ -318,7 +313,7 @@ public final class Observer implements AutoCloseable {
     }
 
     /** The options of the start, with the changes that manifests make to them. */
-    public UpOptions options() {
+    public ClusterSpec options() {
         return options;
     }
 
@@ -327,12 +322,17 @@ public final class Observer implements AutoCloseable {
     }
 
     public String identity() {
-        return identity;
+        return lines.identity();
     }
 
     /** Whether the cluster is in another container, whose loopback we can't reach. */
     public boolean elsewhere() {
-        return once("elsewhere", () -> Remembered.read(options.dataDir()).process().elsewhere());
+        return state().process().elsewhere();
+    }
+
+    /** What the cluster's process had recorded when it was first asked for. */
+    public ClusterState state() {
+        return once("state", () -> StateFile.read(options.dataDir()));
     }
 
     void whenClosed(Runnable action) {

@@ -3,9 +3,9 @@ package io.jarnetes.cluster.observe;
 import io.jarnetes.cluster.components.CommandLines;
 import io.jarnetes.cluster.components.WorkerLines;
 import io.jarnetes.cluster.network.ApiProbe;
-import io.jarnetes.launcher.Progress;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.workers.Worker;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.spec.Worker;
+import io.jarnetes.cluster.text.StartProgress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -38,7 +38,7 @@ public final class Readiness {
     private final long createdNanos = System.nanoTime();
     private final Observer observer;
     private final ApiProbe api;
-    private final Progress progress;
+    private final StartProgress progress;
     private final Map<String, Check> open = new LinkedHashMap<>();
     private final Instant began;
     private int memberLooks;
@@ -48,8 +48,8 @@ public final class Readiness {
     /**
      * @param began a Lease counts only if it was renewed after this time
      */
-    public Readiness(Observer observer, Instant began, Progress progress) {
-        UpOptions options = observer.options();
+    public Readiness(Observer observer, Instant began, StartProgress progress) {
+        ClusterSpec options = observer.options();
         CommandLines lines = observer.lines();
         this.observer = observer;
         this.api = observer.api();

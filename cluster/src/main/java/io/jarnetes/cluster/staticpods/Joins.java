@@ -2,7 +2,7 @@ package io.jarnetes.cluster.staticpods;
 
 import io.jarnetes.cluster.manifests.Manifest;
 import io.jarnetes.cluster.members.MemberStarts;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.text.UserException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

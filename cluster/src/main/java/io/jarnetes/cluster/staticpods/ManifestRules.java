@@ -8,8 +8,8 @@ import io.jarnetes.cluster.manifests.Manifest;
 import io.jarnetes.cluster.manifests.Manifests;
 import io.jarnetes.cluster.manifests.RealNode;
 import io.jarnetes.cluster.members.Survivor;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.text.GoQuote;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,7 +24,7 @@ public final class ManifestRules {
     /**
      * @throws UserException if these options can't be combined with static Pods
      */
-    public static void check(UpOptions options) {
+    public static void check(ClusterSpec options) {
         if (options.workers().enabled() || options.components().apiOnly() || options.temporary()) {
             throw new UserException(
                     "a cluster with --static-pods can't have real workers, --api-only or --temporary; start another cluster for that, with its own --data-dir");

@@ -1,7 +1,5 @@
 package io.jarnetes.cluster.text;
 
-import io.jarnetes.launcher.text.UserException;
-
 /**
  * Checks file names with characters beyond ASCII. The JVM decodes them by the locale with which it
  * was started, which can't be changed later. Our launchers set a suitable one; {@code java -jar}

@@ -1,6 +1,5 @@
 package io.jarnetes.cluster.text;
 
-import io.jarnetes.launcher.text.UserException;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,94 +1,106 @@
 package io.jarnetes.cluster.up;
 
-import io.jarnetes.base.ServiceManager;
-import io.jarnetes.base.output.Sentence;
+import io.jarnetes.base.Failure;
 import io.jarnetes.cluster.components.CommandLines;
 import io.jarnetes.cluster.components.ComponentRules;
 import io.jarnetes.cluster.directory.DataDirectory;
-import io.jarnetes.cluster.directory.Policy;
+import io.jarnetes.cluster.directory.ExtraArgs;
+import io.jarnetes.cluster.directory.FirstStart;
 import io.jarnetes.cluster.directory.Ports;
 import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.cluster.directory.Staging;
+import io.jarnetes.cluster.directory.StateWriter;
 import io.jarnetes.cluster.directory.Swap;
 import io.jarnetes.cluster.manifests.Manifests;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.spec.Host;
+import io.jarnetes.cluster.state.Event;
 import io.jarnetes.cluster.staticpods.ManifestRules;
+import io.jarnetes.cluster.text.StartProgress;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.cluster.workers.DockerWorkers;
 import io.jarnetes.cluster.workers.WorkerRules;
-import io.jarnetes.launcher.Progress;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.text.UserException;
-import io.jarnetes.os.Platform;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
-/** Checks the options and prepares the data directory for a {@link RunningCluster}. */
+/** Checks a specification, and prepares the data directory for a {@link RunningCluster}. */
 public final class ClusterSetup {
 
-    private ClusterSetup() {}
+    private final DataDirectory directory;
+    private final StartPlan plan;
+    private final StateWriter state;
+    private final DockerWorkers workers;
+    private final StartProgress progress;
+    private final CompletableFuture<Void> stop;
+
+    ClusterSetup(
+            DataDirectory directory,
+            StartPlan plan,
+            StartProgress progress,
+            CompletableFuture<Void> stop) {
+        this.directory = directory;
+        this.plan = plan;
+        this.state = directory.begin(progress::notice);
+        this.workers = new DockerWorkers(directory.path());
+        this.progress = progress;
+        this.stop = stop;
+    }
 
     /** Starts everything, but returns early, without being ready, once {@code stop} completes. */
     public static RunningCluster start(
-            StartPlan plan, Progress progress, CompletableFuture<Void> stop) {
-        Policy policy = plan.tools().policy();
-        UpProcess.stopIfLeftBehind(plan.options().dataDir(), progress::notice);
-        DataDirectory directory = DataDirectory.open(plan.options().dataDir(), policy);
-        DockerWorkers workers = new DockerWorkers(directory.path());
-        EndRecord end = new EndRecord(directory.path());
-        if (!Detached.isThisProcess()) {
-            end.beginInForeground();
-        }
+            StartPlan plan, StartProgress progress, CompletableFuture<Void> stop) {
+        UpProcess.stopIfLeftBehind(plan.spec().dataDir(), progress::notice, stop);
+        DataDirectory directory = DataDirectory.open(plan.spec().dataDir(), plan.tools().policy());
+        ClusterSetup setup = null;
         try {
-            RunningCluster cluster = prepare(directory, plan, workers, progress, stop);
+            setup = new ClusterSetup(directory, plan, progress, stop);
+            RunningCluster cluster = setup.prepare();
             cluster.start();
             return cluster;
         } catch (RuntimeException | Error e) {
-            if (!stop.isDone()) {
-                end.failed(Sentence.of(e));
+            try (directory) {
+                if (setup != null) {
+                    setup.workers.discard(progress);
+                    setup.state.apply(
+                            new Event.Ended(
+                                    stop.isDone() ? null : Failure.of(e),
+                                    Detached.logBytes(directory.path())));
+                }
+                if (!plan.tools().policy().isManaged()) {
+                    directory.discard();
+                }
+            } catch (UserException later) {
+                e.addSuppressed(later);
             }
-            workers.discard(progress);
-            if (!policy.isManaged()) {
-                discard(directory, e);
-            }
-            directory.close();
             throw e;
         }
     }
 
-    /** Fills a data directory with everything that the components need, without starting them. */
-    static RunningCluster prepare(
-            DataDirectory directory,
-            StartPlan plan,
-            DockerWorkers workers,
-            Progress progress,
-            CompletableFuture<Void> stop) {
+    /** Fills the data directory with everything that the components need, without starting them. */
+    RunningCluster prepare() {
         Path dir = directory.path();
-        check(directory, plan);
-        Staging.cleanUp(dir);
-        UpOptions options =
-                plan.options()
-                        .withWorkers(workers.prepare(plan.options().workers(), progress, stop));
         InitialData from = plan.from();
+        StartProgress shown =
+                plan.tools().policy().explains() ? progress : new QuietStart(state, progress);
+        directory.beginAgain(from != null, progress::notice);
+        Remembered last = directory.remembered();
+        ClusterSpec spec = last.withKeptArgs(plan.spec());
+        StartFlags.kept(plan.spec(), spec).forEach(shown::notice);
         if (from != null) {
-            directory.adopt(from.identity(), options.nodes());
+            spec = adopt(from, spec);
         }
-        List<String> flags =
-                StartFlags.of(options, plan.missingImages(), plan.tools().extensions());
-        Optional<String> difference = StartFlags.difference(Remembered.read(dir), options, flags);
-        directory.startsWith(
-                flags, isFromAShell(plan) ? StartFlags.toRepeat(options, flags) : List.of());
-        CommandLines lines = place(directory, options, plan);
+        check(spec, last);
+        Staging.cleanUp(dir);
+        spec = spec.withWorkers(workers.prepare(spec.workers(), progress, stop));
+        CommandLines lines = place(spec, last);
         workers.takeVolumes();
-        Policy policy = plan.tools().policy();
-        Progress shown = policy.explains() ? progress : new QuietStart(dir, progress);
-        RunningCluster cluster =
-                new RunningCluster(directory, lines, options, workers, plan, shown, stop);
+        Optional<String> difference =
+                last.exists()
+                        ? StartFlags.difference(last.asked(), directory.remembered().asked())
+                        : Optional.empty();
         difference.ifPresent(shown::notice);
-        if (difference.isPresent() || from != null || !new Swap(dir).replaced().isEmpty()) {
-            cluster.expectSpareNodes();
-        }
         if (from != null) {
             try (from) {
                 from.fill(dir).ifPresent(progress::notice);
@@ -96,53 +108,66 @@ public final class ClusterSetup {
             progress.notice(
                     "copied the saved cluster; certificates and tokens that it has issued aren't valid here");
         }
+        RunningCluster cluster =
+                new RunningCluster(directory, state, lines, workers, plan, shown, stop);
+        if (difference.isPresent() || from != null || !new Swap(dir).replaced().isEmpty()) {
+            cluster.expectSpareNodes();
+        }
         cluster.completeFiles();
         return cluster;
     }
 
-    /** Containers, systemd and programs own their clusters, and a stop deletes a temporary one. */
-    private static boolean isFromAShell(StartPlan plan) {
-        long pid = ProcessHandle.current().pid();
-        return plan.notReady() != null
-                && pid != 1
-                && !String.valueOf(pid).equals(System.getenv("SYSTEMD_EXEC_PID"))
-                && !plan.inLab()
-                && System.getenv(ServiceManager.SOCKET_VARIABLE) == null;
+    /** The prefix belongs to the data, so no later start may forget it. */
+    private ClusterSpec adopt(InitialData from, ClusterSpec spec) {
+        boolean named = ExtraArgs.namesEtcdPrefix(spec.components());
+        String prefix =
+                named
+                        ? ExtraArgs.etcdPrefix(spec.components())
+                        : from.etcdPrefix().orElse(ExtraArgs.USUAL_PREFIX);
+        boolean usual = prefix.equals(ExtraArgs.USUAL_PREFIX);
+        if (!usual && !named) {
+            progress.notice(
+                    "the saved objects are under %s, so that is the API server's --etcd-prefix"
+                            .formatted(prefix));
+        }
+        directory.adopt(from.identity(), spec.nodes(), usual ? "" : prefix);
+        return directory.remembered().withKeptArgs(spec);
     }
 
-    private static void check(DataDirectory directory, StartPlan plan) {
-        UpOptions options = plan.options();
-        ComponentRules.check(options, plan.missingImages());
-        WorkerRules.check(options, Remembered.read(directory.path()), plan.workers());
-        directory.check(options);
-        if (plan.staticPods() || Manifests.of(directory.path()).isPresent()) {
-            ManifestRules.check(options);
+    private void check(ClusterSpec spec, Remembered last) {
+        ComponentRules.check(spec);
+        WorkerRules.check(spec, last, plan.tools().workers());
+        directory.check(spec);
+        if (spec.staticPods() || Manifests.of(directory.path()).isPresent()) {
+            ManifestRules.check(spec);
         } else {
             new Manifests(directory.path()).requireUnused();
         }
     }
 
-    private static CommandLines place(DataDirectory directory, UpOptions options, StartPlan plan) {
-        Ports ports = Ports.choose(options, directory.slots());
-        directory.remember(options, ports, Platform.current().hostName());
-        if (plan.staticPods()
+    private CommandLines place(ClusterSpec spec, Remembered last) {
+        Ports ports = Ports.choose(spec, last.ports());
+        state.require(new Event.MembersPlaced(ports.members(), ports.membersChanged()));
+        // A tool that manages the directory knows best when its cluster is complete.
+        boolean isFirst = directory.isFresh() && !plan.tools().policy().isManaged();
+        InitialData from = plan.from();
+        directory.remember(
+                spec,
+                ports,
+                isFirst
+                        ? new FirstStart(
+                                UUID.randomUUID().toString().substring(0, 8),
+                                from == null ? "" : from.source())
+                        : null);
+        if (spec.staticPods()
                 || plan.tools().extensions().stream().anyMatch(Extension::needsStaticPods)) {
-            Manifests.enable(directory.path(), plan.inLab());
+            Manifests.enable(directory.path(), spec.host() == Host.LAB);
         }
-        return new CommandLines(
-                options, plan.missingImages(), ports, directory.path(), directory.identity());
-    }
-
-    private static void discard(DataDirectory directory, Throwable why) {
-        try {
-            directory.discard();
-        } catch (UserException e) {
-            why.addSuppressed(e);
-        }
+        return new CommandLines(spec, ports, directory.remembered().identity());
     }
 
     /** Drops the notices of a start, because they would tell what is broken. */
-    private record QuietStart(Path dir, Progress shown) implements Progress {
+    private record QuietStart(StateWriter state, StartProgress shown) implements StartProgress {
 
         @Override
         public void up(String what, String detail) {
@@ -151,7 +176,7 @@ public final class ClusterSetup {
 
         @Override
         public void notice(String sentence) {
-            if (Files.exists(DataDirectory.envFile(dir))) {
+            if (state.current().phase().wasReady()) {
                 shown.notice(sentence);
             }
         }

@@ -2,15 +2,15 @@ package io.jarnetes.cluster.up;
 
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.cluster.components.CommandLines;
-import io.jarnetes.cluster.directory.LabContainer;
 import io.jarnetes.cluster.directory.Policy;
 import io.jarnetes.cluster.directory.Prompt;
 import io.jarnetes.cluster.keys.ClusterPki;
 import io.jarnetes.cluster.keys.EncryptionFiles;
 import io.jarnetes.cluster.network.BindAddress;
-import io.jarnetes.cluster.network.Hosts;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.spec.Host;
+import io.jarnetes.cluster.text.Hosts;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.pki.PkiCheck;
 import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.pki.PkiException;
@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 /** The keys, certificates and kubeconfigs in a data directory. */
 public final class Credentials {
 
-    private final UpOptions options;
+    private final ClusterSpec options;
     private final CommandLines lines;
     private final PkiDirectory pki;
     private final ClusterPki cluster;
@@ -42,19 +42,18 @@ public final class Credentials {
     private final Optional<String> remoteServer;
     private volatile CompletableFuture<Boolean> damaged = CompletableFuture.completedFuture(false);
 
-    /**
-     * @param inLab see {@link LabContainer}
-     */
-    public Credentials(UpOptions options, CommandLines lines, boolean inLab) {
+    public Credentials(CommandLines lines) {
+        this.options = lines.spec();
         Hosts.checkSans(options.sans());
         BindAddress bind = BindAddress.of(options.bindAddress());
-        this.cluster = new ClusterPki(options, lines);
+        this.cluster = new ClusterPki(lines);
         this.pkiOptions = cluster.pkiOptions();
         this.hosts = pkiOptions.hosts();
         // Nobody else reaches the address of a container; its host is known only from --san.
-        Optional<String> remote = inLab ? options.sans().stream().findFirst() : bind.remote();
+        Optional<String> remote =
+                options.host() == Host.LAB ? options.sans().stream().findFirst() : bind.remote();
         this.remoteServer = remote.map(lines::apiserverUrl);
-        this.options = options;
+
         this.lines = lines;
         this.pki = cluster.directory();
     }

@@ -7,9 +7,11 @@ import io.jarnetes.base.output.Sentence;
 import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.Logs;
 import io.jarnetes.cluster.directory.Policy;
+import io.jarnetes.cluster.directory.StateFile;
+import io.jarnetes.cluster.state.ClusterState;
+import io.jarnetes.cluster.state.Phase;
 import io.jarnetes.cluster.text.CommandName;
-import io.jarnetes.cluster.up.StartOutcome.State;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.os.Platform;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -24,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -38,8 +41,7 @@ public final class Detached {
     public static final List<String> OPTION_VARIABLES =
             List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
-    /** Names the file of the {@link StartOutcome}, in the data directory. */
-    static final String PROPERTY = "jarnetes.detached";
+    private static final String PROPERTY = "jarnetes.detached";
 
     /** The exit status of {@code -XX:+ExitOnOutOfMemoryError}. */
     private static final int OUT_OF_MEMORY = 3;
@@ -52,13 +54,16 @@ public final class Detached {
     private final Path log;
     private final Invocation invocation;
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+    private final ClusterState.Run earlierRun;
     private long shownBytes;
+    private boolean shownError;
 
     public Detached(Path dir, Policy policy, Invocation invocation) {
         this.dir = dir;
         this.policy = policy;
         this.log = log(dir);
         this.invocation = invocation;
+        this.earlierRun = StateFile.read(dir).run();
     }
 
     public interface Pipe {
@@ -67,6 +72,11 @@ public final class Detached {
 
     static Path log(Path dir) {
         return new Logs(DataDirectory.logs(dir)).file("up");
+    }
+
+    /** Where the next line of the second process will be in its log. */
+    static long logBytes(Path dir) {
+        return log(dir).toFile().length();
     }
 
     /** Whether this is the second process. */
@@ -85,25 +95,22 @@ public final class Detached {
             throw new UserException(
                     "--detach would end this container; give that flag to docker instead");
         }
-        UpProcess.stopIfLeftBehind(dir, invocation.out()::println);
+        UpProcess.stopIfLeftBehind(dir, invocation.out()::println, invocation.stop());
         // The log of a control plane that runs must stay, and a foreign folder must get none.
         try (DataDirectory directory = DataDirectory.open(dir, policy)) {
             Files.createDirectories(directory.logs());
             Files.write(log, new byte[0]);
-            new EndRecord(dir).beginDetached(Heap.ofThisProcess().sizeBytes());
         }
-        Path outcome = Files.createTempFile(dir, DataDirectory.OUTCOME_PREFIX, "");
+
         try (InputStream output = Files.newInputStream(log)) {
-            StartOutcome.OPEN.write(outcome);
-            Process process = builder(pipe != null, outcome).start();
+
+            Process process = builder(pipe != null).start();
             if (pipe == null) {
                 process.getOutputStream().close();
             } else {
                 Thread.ofPlatform().daemon().start(() -> feed(pipe, process));
             }
-            return follow(process, output, outcome);
-        } finally {
-            Files.deleteIfExists(outcome);
+            return follow(process, output);
         }
     }
 
@@ -118,13 +125,13 @@ public final class Detached {
         }
     }
 
-    private ProcessBuilder builder(boolean piped, Path outcome) {
+    private ProcessBuilder builder(boolean piped) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
         command.addAll(
                 List.of(
-                        "-D" + PROPERTY + "=" + outcome.getFileName(),
+                        "-D" + PROPERTY + "=true",
                         "-Dstdout.encoding=UTF-8",
                         "-Dstderr.encoding=UTF-8"));
         String path = System.getProperty("java.class.path");
@@ -144,38 +151,59 @@ public final class Detached {
         return builder.redirectErrorStream(true).redirectOutput(Redirect.appendTo(log.toFile()));
     }
 
-    private int follow(Process process, InputStream output, Path file) throws IOException {
+    private int follow(Process process, InputStream output) throws IOException {
         while (true) {
             boolean ended = !process.isAlive();
             boolean interrupted = invocation.stop().isDone();
-            StartOutcome outcome = StartOutcome.read(file);
-            // Read it again after the output, in which errors may have begun meanwhile.
-            show(output.readAllBytes(), StartOutcome.read(file).errorsFrom());
-            if (outcome.state() == State.READY && !interrupted && !ended) {
-                return 0;
+            ClusterState state = stateOf(process).orElse(null);
+            if (state != null) {
+                byte[] lines = output.readAllBytes();
+                // Errors may have begun while the lines were read.
+                show(
+                        lines,
+                        lines.length == 0
+                                ? 0
+                                : stateOf(process).orElse(state).outcome().errorsFrom());
             }
             if (ended) {
-                invocation.failures().accept(new Failure(outcome.kind(), "`up` has ended"));
-                if (shownBytes <= outcome.errorsFrom()) {
-                    invocation
-                            .err()
-                            .printf(
-                                    "%sthe control plane has ended with status %d; its logs are in %s%n",
-                                    ERROR, process.exitValue(), DataDirectory.logs(dir));
-                }
-                if (process.exitValue() == OUT_OF_MEMORY) {
-                    long heapBytes = Heap.ofThisProcess().sizeBytes();
-                    invocation.err().println(ERROR + new EndRecord(dir).lackOfMemory(heapBytes));
-                }
-                return Math.max(1, process.exitValue());
+                // Before it has a state, a start prints nothing but its error.
+                show(output.readAllBytes(), 0);
+                return reportEnd(process.exitValue(), state);
             }
             if (interrupted) {
                 Platform.current().requestStop(process.toHandle(), dir);
-            } else if (outcome.state() == State.NEEDS_REPAIR) {
-                return 1;
+            } else if (state != null && state.outcome().announced() && !state.phase().hasEnded()) {
+                return state.phase() == Phase.STALLED ? 1 : 0;
             }
             LockSupport.parkNanos(LOOK_NANOS);
         }
+    }
+
+    /** In a container, an earlier process may have had the same ID. */
+    private Optional<ClusterState> stateOf(Process process) {
+        return Optional.of(StateFile.read(dir))
+                .filter(state ->
+                        state.process().pid() == process.pid() && !state.run().equals(earlierRun));
+    }
+
+    private int reportEnd(int status, @Nullable ClusterState state) {
+        Failure error = state == null ? null : state.outcome().error();
+        invocation
+                .failures()
+                .accept(error == null ? new Failure(Failure.Kind.OTHER, "`up` has ended") : error);
+        if (!shownError) {
+            invocation
+                    .err()
+                    .printf(
+                            "%sthe control plane has ended with status %d; its logs are in %s%n",
+                            ERROR, status, DataDirectory.logs(dir));
+        }
+        if (status == OUT_OF_MEMORY) {
+            invocation
+                    .err()
+                    .println(ERROR + LastEnd.lackOfMemory(dir, Heap.ofThisProcess().sizeBytes()));
+        }
+        return Math.max(1, status);
     }
 
     /** Prints the complete lines. */
@@ -189,7 +217,8 @@ public final class Detached {
             String text = line.toString(StandardCharsets.UTF_8);
             line.reset();
             // An empty line before the errors still belongs to the output.
-            (shownBytes - 1 > errorsFrom ? invocation.err() : invocation.out()).println(text);
+            shownError |= shownBytes - 1 > errorsFrom;
+            (shownError ? invocation.err() : invocation.out()).println(text);
         }
     }
 }

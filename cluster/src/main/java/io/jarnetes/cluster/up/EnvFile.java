@@ -2,13 +2,12 @@ package io.jarnetes.cluster.up;
 
 import io.jarnetes.cluster.components.EtcdAccess;
 import io.jarnetes.cluster.directory.DataDirectory;
+import io.jarnetes.cluster.spec.Host;
 import io.jarnetes.etcd.ctl.etcdctl.session.UpVariables;
 import io.jarnetes.os.UserShell;
 import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.text.Shell;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +27,7 @@ public final class EnvFile {
     private static final String FIND_FOLDER =
             """
             for JARNETES_DATA in "$(dirname -- "${BASH_SOURCE:-$0}")" jarnetes-data %s; do
-              [ ! -f "$JARNETES_DATA/jarnetes.properties" ] || break
+              [ ! -f "$JARNETES_DATA/jarnetes.json" ] || break
             done
             JARNETES_DATA=$(CDPATH='' cd -- "$JARNETES_DATA" > /dev/null && pwd)
             """;
@@ -45,7 +44,7 @@ public final class EnvFile {
     private EnvFile() {}
 
     public static String text(RunningCluster cluster) {
-        if (!cluster.inLab()) {
+        if (cluster.spec().host() != Host.LAB) {
             return exports(cluster, file -> Shell.quoted(file.toString()))
                     + cluster.policy().shellLines(UserShell.SH);
         }
@@ -59,7 +58,12 @@ public final class EnvFile {
      */
     private static String exports(RunningCluster cluster, Function<Path, String> word) {
         StringBuilder text = new StringBuilder();
-        values(cluster.pki(), !cluster.insecureEtcd(), cluster.etcdEndpoints(), Shell::quoted, word)
+        values(
+                        cluster.pki(),
+                        !cluster.spec().insecureEtcd(),
+                        cluster.lines().etcdEndpoints(),
+                        Shell::quoted,
+                        word)
                 .forEach((name, value) -> line(text, name, value));
         if (cluster.policy().isManaged()) {
             line(text, DataDirectory.VARIABLE, word.apply(cluster.dataDir()));
@@ -69,8 +73,7 @@ public final class EnvFile {
 
     /** All variables except etcd's endpoints, for a managed data directory whose etcd uses TLS. */
     public static Map<String, String> withoutEndpoints(Path dir) {
-        PkiDirectory pki =
-                new PkiDirectory(dir.resolve("pki"), Clock.systemUTC(), new SecureRandom());
+        PkiDirectory pki = DataDirectory.pki(dir);
         Map<String, String> variables = values(pki, true, List.of(), text -> text, Path::toString);
         variables.remove(ENDPOINTS);
         variables.put(DataDirectory.VARIABLE, dir.toString());

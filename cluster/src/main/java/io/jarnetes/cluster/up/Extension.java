@@ -1,17 +1,13 @@
 package io.jarnetes.cluster.up;
 
 import io.jarnetes.cluster.components.CommandLines;
-import io.jarnetes.launcher.Progress;
+import io.jarnetes.cluster.text.StartProgress;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Lets a tool take part in the life of a {@link RunningCluster}. */
 public interface Extension {
-
-    /** The flags that belong to this extension, so that the next start can report a change. */
-    default List<String> flags() {
-        return List.of();
-    }
 
     default boolean needsStaticPods() {
         return false;
@@ -28,9 +24,14 @@ public interface Extension {
         return false;
     }
 
+    /** Answers a {@link Request.Ask}; empty if the question is for another tool. */
+    default Optional<String> answer(String question) {
+        return Optional.empty();
+    }
+
     /** Gets the client URLs of etcd when its members have changed. */
     default void useEndpoints(List<String> urls) {}
 
     /** Is called before the components stop, also after a failed start. */
-    default void close(Progress progress) {}
+    default void close(StartProgress progress) {}
 }

@@ -6,6 +6,12 @@ import java.util.Optional;
 /** The data with which a new cluster begins, such as a snapshot. */
 public interface InitialData extends AutoCloseable {
 
+    /** The absolute path of its file or folder, or {@code -} if it can be read only once. */
+    String source();
+
+    /** Where its objects are, if it has just one cluster. */
+    Optional<String> etcdPrefix();
+
     /** The holder of its leader leases; empty if that isn't known. */
     String identity();
 

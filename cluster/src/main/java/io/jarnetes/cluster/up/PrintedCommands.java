@@ -9,17 +9,16 @@ import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.cluster.manifests.Manifest;
 import io.jarnetes.cluster.manifests.ManifestWriter;
 import io.jarnetes.cluster.manifests.Manifests;
+import io.jarnetes.cluster.spec.ClusterSpec;
 import io.jarnetes.cluster.staticpods.ManifestRules;
 import io.jarnetes.cluster.text.CommandName;
 import io.jarnetes.cluster.text.ShellSyntax;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.cluster.workers.WorkerRules;
 import io.jarnetes.kubemodel.simulated.WorkerAdvice;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.node.ControlPlaneNode;
 import io.jarnetes.os.Platform;
 import io.jarnetes.pki.Profiles;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -39,27 +38,22 @@ public record PrintedCommands(List<String> commands, List<String> notes) {
      * this comes first.
      */
     public static PrintedCommands of(
-            UpOptions options,
-            List<String> missingImages,
-            Policy policy,
-            boolean inLab,
-            Remembered remembered,
-            CommandName command) {
-        ComponentRules.check(options, missingImages);
+            ClusterSpec options, Policy policy, Remembered remembered, CommandName command) {
+        ComponentRules.check(options);
         WorkerRules.check(options, remembered, WorkerAdvice.LAB);
         if (!options.workers().equals(remembered.workers())) {
             throw new UserException(
                     "--print-commands: only a start writes the files for real workers; run `jarnetes up` with these flags once, then print the commands");
         }
-        Ports ports = Ports.plan(options, remembered.slots());
+        Ports ports = Ports.plan(options, remembered.ports());
         String identity =
                 remembered.identity().isEmpty()
                         ? Remembered.newIdentity(Platform.current().hostName())
                         : remembered.identity();
-        Path dir = options.dataDir().toAbsolutePath().normalize();
-        CommandLines lines = new CommandLines(options, missingImages, ports, dir, identity);
+
+        CommandLines lines = new CommandLines(options, ports, identity);
         List<String> printed = new ArrayList<>();
-        Credentials credentials = new Credentials(options, lines, inLab);
+        Credentials credentials = new Credentials(lines);
         if (!remembered.exists()) {
             printed.add(
                     line(command, "pki", pki(credentials, lines, "init", "--out=" + lines.pki())));

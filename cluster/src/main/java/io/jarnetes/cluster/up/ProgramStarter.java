@@ -6,60 +6,40 @@ import io.jarnetes.apiserver.server.lab.LabSettings;
 import io.jarnetes.apiserver.server.lab.TestOverrides;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
-import io.jarnetes.base.ServerTime;
 import io.jarnetes.cluster.components.CommandLines;
 import io.jarnetes.cluster.components.Component;
-import io.jarnetes.cluster.components.EtcdMembers;
+import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.StoppedFile;
-import io.jarnetes.cluster.members.MemberStarts;
 import io.jarnetes.cluster.staticpods.StaticPods;
-import io.jarnetes.cluster.workers.DockerWorkers;
 import io.jarnetes.controllermanager.KubeControllerManager;
 import io.jarnetes.kubemodel.simulated.WorkerAdvice;
-import io.jarnetes.launcher.Progress;
 import io.jarnetes.node.ControlPlaneNode;
 import io.jarnetes.node.MissingImages;
 import io.jarnetes.node.NodeProgram;
 import io.jarnetes.node.Simulation;
 import io.jarnetes.scheduler.KubeScheduler;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /** Creates and starts the program of a component, at its first start and at each restart. */
-final class ProgramStarter {
+public final class ProgramStarter {
 
-    /** What the programs need from their cluster. */
-    record Parts(
-            StartPlan plan,
-            Credentials credentials,
-            EtcdMembers members,
-            MemberStarts starts,
-            DockerWorkers workers,
-            @Nullable StaticPods staticPods,
-            CompletableFuture<Void> headStart,
-            Path logs,
-            ServerTime time,
-            Progress progress) {}
-
-    private final Parts parts;
+    private final RunningCluster cluster;
     private final TestOverrides overrides = new TestOverrides();
     private final List<Program> running = new CopyOnWriteArrayList<>();
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
-    ProgramStarter(Parts parts) {
-        this.parts = parts;
+    ProgramStarter(RunningCluster cluster) {
+        this.cluster = cluster;
     }
 
     /** A live list of the programs that run, with the latest start last. */
-    List<Program> running() {
+    public List<Program> running() {
         return running;
     }
 
@@ -74,12 +54,12 @@ final class ProgramStarter {
     }
 
     /** The tests' tokens and redirects, which outlast a restart of the API server. */
-    TestOverrides overrides() {
+    public TestOverrides overrides() {
         return overrides;
     }
 
     Component launch(CommandLines.Line line) {
-        StaticPods staticPods = parts.staticPods();
+        StaticPods staticPods = cluster.staticPods();
         return staticPods == null
                 ? begin(line, UnaryOperator.identity())
                 : staticPods.launch(line, this::begin);
@@ -87,17 +67,17 @@ final class ProgramStarter {
 
     private Component begin(CommandLines.Line line, UnaryOperator<Program> wrap) {
         if (line.program().equals("kube-apiserver")) {
-            parts.credentials().keepEncryptionKeys(parts.progress()::notice);
+            cluster.credentials.keepEncryptionKeys(cluster.progress()::notice);
         }
-        parts.plan().tools().extensions().forEach(extension -> extension.launching(line));
+        cluster.tools().extensions().forEach(extension -> extension.launching(line));
         Program started = newProgram(line);
         running.add(started);
         Component component =
                 Component.start(
-                        parts.starts().launching(line, started),
+                        cluster.starts.launching(line, started),
                         wrap.apply(started),
-                        parts.logs(),
-                        parts.time(),
+                        DataDirectory.logs(cluster.dataDir()),
+                        cluster.time(),
                         sentence -> warn(line.program() + ": " + sentence));
         component.ended().whenComplete((_, _) -> running.remove(started));
         return component;
@@ -115,59 +95,56 @@ final class ProgramStarter {
     }
 
     private Program newProgram(CommandLines.Line line) {
-        if (new StoppedFile(parts.plan().tools().policy()).names().contains(line.component())) {
+        if (new StoppedFile(cluster.policy()).names().contains(line.component())) {
             if (line.program().equals("etcd")) {
-                parts.members().register(line.component());
+                cluster.control().members().register(line.component());
             }
             return new Placeholder(line.program());
         }
         return switch (line.program()) {
-            case "etcd" -> parts.starts().program(line.component());
+            case "etcd" -> cluster.starts.program(line.component());
             case "kube-apiserver" ->
                     new KubeApiserver(
                             new LabSettings(
-                                    parts.members().tap(),
+                                    cluster.control().members().tap(),
                                     overrides,
-                                    !parts.plan().tools().policy().allowsCalls(),
+                                    !cluster.policy().allowsCalls(),
                                     advice()));
-            case "kube-controller-manager" -> new KubeControllerManager(parts.headStart());
+            case "kube-controller-manager" -> new KubeControllerManager(cluster.headStart);
             case "kube-scheduler" -> new KubeScheduler();
             case "node" -> new NodeProgram(advice());
             case ControlPlaneNode.NAME ->
                     new ControlPlaneNode(
-                            parts.credentials().pki().kubeconfig(ControlPlaneNode.NAME),
-                            parts.credentials().pki().kubeconfig("admin"),
+                            cluster.pki().kubeconfig(ControlPlaneNode.NAME),
+                            cluster.pki().kubeconfig("admin"),
                             simulation(),
-                            Objects.requireNonNull(parts.staticPods()));
+                            Objects.requireNonNull(cluster.staticPods()));
             default ->
-                    parts.workers()
+                    cluster.workers
                             .program(line.component())
                             .orElseGet(() ->
                                     Objects.requireNonNull(
-                                                    parts.plan()
-                                                            .tools()
-                                                            .programs()
-                                                            .get(line.program()),
+                                                    cluster.tools().programs().get(line.program()),
                                                     line.program())
                                             .get());
         };
     }
 
     private WorkerAdvice advice() {
-        return parts.plan().options().temporary()
+        return cluster.spec().temporary()
                 ? WorkerAdvice.none("A test's cluster can't have real workers")
-                : parts.plan().workers();
+                : cluster.tools().workers();
     }
 
     private Simulation simulation() {
-        boolean checks = parts.plan().options().components().checkPods();
-        return new Simulation(checks, new MissingImages(parts.plan().missingImages()), advice());
+        boolean checks = cluster.spec().components().checkPods();
+        return new Simulation(checks, new MissingImages(cluster.spec().missingImages()), advice());
     }
 
     /** Prints each warning once, although every member and every restart repeats it. */
     private void warn(String sentence) {
         if (warned.add(sentence)) {
-            parts.progress().notice("Warning: " + sentence);
+            cluster.progress().notice("Warning: " + sentence);
         }
     }
 }

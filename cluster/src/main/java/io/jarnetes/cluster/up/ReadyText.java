@@ -1,8 +1,11 @@
 package io.jarnetes.cluster.up;
 
 import io.jarnetes.cluster.directory.DataDirectory;
+import io.jarnetes.cluster.directory.ExtraArgs;
 import io.jarnetes.cluster.directory.Prompt;
 import io.jarnetes.cluster.manifests.Manifests;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.spec.Host;
 import io.jarnetes.cluster.text.Command;
 import io.jarnetes.cluster.text.CommandName;
 import io.jarnetes.cluster.text.ShellSyntax;
@@ -21,23 +24,28 @@ public final class ReadyText {
     private static final String BOLD = "\u001b[1m";
     private static final String PLAIN = "\u001b[0m";
     private static final Command ENV = Command.jarnetes("env");
-    private static final Command LIST_KEYS =
-            Command.etcdctl("get", "/registry", "--prefix", "--keys-only");
 
     private ReadyText() {}
 
     /**
-     * @param dir the data directory, absolute
+     * @param options of the start, with an absolute data directory
      * @param console a whole line, or nothing
      * @param highlighted whether to print the commands in bold
      */
     public static String of(
-            Path dir,
+            ClusterSpec options,
             String console,
-            boolean detached,
             boolean highlighted,
             ShellSyntax syntax,
             CommandName name) {
+        Path dir = options.dataDir();
+        boolean detached = options.host() == Host.DETACHED;
+        Command listKeys =
+                Command.etcdctl(
+                        "get",
+                        ExtraArgs.etcdPrefix(options.components()),
+                        "--prefix",
+                        "--keys-only");
         String text =
                 """
                 In %s shell:
@@ -56,7 +64,7 @@ public final class ReadyText {
                 .formatted(
                         detached ? "any" : "another",
                         setVariables(dir, syntax, name),
-                        Prompt.inAnyFolder(dir, name, syntax).line(LIST_KEYS),
+                        Prompt.inAnyFolder(dir, name, syntax).line(listKeys),
                         detached ? command("stop", dir, syntax, name) : "Ctrl-C",
                         console,
                         syntax.quoted(DataDirectory.logs(dir)),
@@ -68,12 +76,13 @@ public final class ReadyText {
     }
 
     public static String notReady(
-            Path dir,
+            ClusterSpec options,
             Stall causes,
             String console,
-            boolean inLab,
             ShellSyntax syntax,
             CommandName name) {
+        Path dir = options.dataDir();
+        boolean inLab = options.host() == Host.LAB;
         String connect = "";
         if (inLab) {
             connect = "To open a shell for these commands:\n  docker compose run --rm tools\n";
@@ -93,7 +102,9 @@ public final class ReadyText {
                         name.in(causes.text()),
                         connect,
                         inLab ? "" : console,
-                        Detached.isThisProcess() ? command("stop", dir, syntax, name) : "Ctrl-C");
+                        options.host() == Host.DETACHED
+                                ? command("stop", dir, syntax, name)
+                                : "Ctrl-C");
     }
 
     /**

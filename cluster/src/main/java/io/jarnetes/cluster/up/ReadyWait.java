@@ -12,9 +12,8 @@ import io.jarnetes.cluster.network.ApiProbe;
 import io.jarnetes.cluster.observe.Observer;
 import io.jarnetes.cluster.observe.Patience;
 import io.jarnetes.cluster.observe.Readiness;
-import io.jarnetes.launcher.Progress;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.text.StartProgress;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.text.pem.TlsException;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,7 +30,6 @@ import java.util.stream.Stream;
 public record ReadyWait(
         DataDirectory directory,
         CommandLines lines,
-        UpOptions options,
         Credentials credentials,
         Components components,
         Diagnoser diagnoser) {
@@ -53,7 +51,7 @@ public record ReadyWait(
     public boolean await(
             Instant launched,
             CompletableFuture<Void> stop,
-            Progress shown,
+            StartProgress shown,
             Consumer<Stall> notReady) {
         Patience patience = Patience.of(lines);
         long pollNanos = patience.stretch(Duration.ofNanos(POLL_NANOS)).toNanos();
@@ -105,8 +103,7 @@ public record ReadyWait(
         var _ = over.thenRun(() -> Objects.requireNonNull(abort.get()).run());
         while (!over.isDone()) {
             List<Long> certificates = certificateDates();
-            try (Observer observer =
-                    new Observer(options, lines, directory.identity(), ApiProbe.STARTING)) {
+            try (Observer observer = new Observer(lines, ApiProbe.STARTING)) {
                 abort.set(observer::close);
                 Readiness readiness = new Readiness(observer, since, watch);
                 while (!over.isDone() && certificates.equals(certificateDates())) {
@@ -130,7 +127,7 @@ public record ReadyWait(
     /**
      * A cluster can become ready despite a damaged PKI file or unreadable Secrets, so warn of them.
      */
-    private void reportFaultyKeys(ApiProbe api, Progress shown) {
+    private void reportFaultyKeys(ApiProbe api, StartProgress shown) {
         if (!directory.isFresh() && (credentials.awaitsRepair() || !readsSecrets(api))) {
             String status = Prompt.of(directory.path()).jarnetes("status");
             for (Finding finding : diagnoser.faultyKeys()) {

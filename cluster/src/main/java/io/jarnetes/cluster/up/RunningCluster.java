@@ -7,69 +7,71 @@ import io.jarnetes.base.output.Sentence;
 import io.jarnetes.cluster.components.CommandLines;
 import io.jarnetes.cluster.components.Component;
 import io.jarnetes.cluster.components.Components;
-import io.jarnetes.cluster.components.Controls;
 import io.jarnetes.cluster.components.EtcdMembers;
 import io.jarnetes.cluster.components.RestartPolicy;
 import io.jarnetes.cluster.components.Switches;
+import io.jarnetes.cluster.control.Control;
+import io.jarnetes.cluster.control.ControlPort;
 import io.jarnetes.cluster.directory.DataDirectory;
-import io.jarnetes.cluster.directory.LabContainer;
 import io.jarnetes.cluster.directory.Policy;
+import io.jarnetes.cluster.directory.Remembered;
+import io.jarnetes.cluster.directory.StateWriter;
 import io.jarnetes.cluster.directory.Swap;
 import io.jarnetes.cluster.manifests.Manifests;
 import io.jarnetes.cluster.members.MemberStarts;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.spec.Host;
+import io.jarnetes.cluster.state.ComponentEntry;
+import io.jarnetes.cluster.state.Event;
+import io.jarnetes.cluster.state.Phase;
 import io.jarnetes.cluster.staticpods.StaticPods;
+import io.jarnetes.cluster.text.StartProgress;
+import io.jarnetes.cluster.text.UserException;
+import io.jarnetes.cluster.up.Steps.Step;
 import io.jarnetes.cluster.workers.DockerWorkers;
-import io.jarnetes.launcher.ComponentStatus;
-import io.jarnetes.launcher.Progress;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.pki.PkiDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Starts and stops all components of one data directory, for {@code up} and for the public {@code
- * ControlPlane}, which documents the methods that both have.
- */
+/** Starts and stops all components of one data directory, and tells its state what happens. */
 public final class RunningCluster implements AutoCloseable {
 
     private static final int HEAD_START_MILLIS = 1_500;
 
     private final DataDirectory directory;
+    private final StateWriter state;
     private final CommandLines lines;
-    private final UpOptions options;
+    private final ClusterSpec spec;
     private final StartPlan plan;
     private final CompletableFuture<Void> stop;
-    private final Progress progress;
-    private final Credentials credentials;
+    private final StartProgress progress;
+    final Credentials credentials;
     private final AdministratorKey administratorKey;
     private final EtcdMembers members = new EtcdMembers();
     private final ServerTime time = new ServerTime();
-    private final DockerWorkers workers;
-    private final StatusWriter statusWriter;
+    final DockerWorkers workers;
     private final Components components;
     private final Switches switches;
-    private final MemberStarts starts;
+    private final Control control;
+    final MemberStarts starts;
     private final @Nullable StaticPods staticPods;
-    private final ProgramStarter starter;
+    private final ProgramStarter starter = new ProgramStarter(this);
     private final HeapRecord heapRecord;
+    private final Steps steps = new Steps();
 
     /**
      * Ends shortly after the start. Until then, only the most urgent controllers run. This saves a
      * tenth of the CPU time of a new cluster's first Deployment.
      */
-    private final CompletableFuture<Void> headStart = new CompletableFuture<>();
+    final CompletableFuture<Void> headStart = new CompletableFuture<>();
 
     private final CompletableFuture<Void> wasReady = new CompletableFuture<>();
     private volatile Instant launched = Instant.EPOCH;
@@ -79,80 +81,45 @@ public final class RunningCluster implements AutoCloseable {
 
     RunningCluster(
             DataDirectory directory,
+            StateWriter state,
             CommandLines lines,
-            UpOptions options,
             DockerWorkers workers,
             StartPlan plan,
-            Progress progress,
+            StartProgress progress,
             CompletableFuture<Void> stop) {
-        this.workers = workers;
         this.directory = directory;
+        this.state = state;
         this.lines = lines;
-        this.options = options;
+        this.spec = lines.spec();
+        this.workers = workers;
         this.plan = plan;
-        this.stop = stop;
         this.progress = progress;
-        this.credentials = new Credentials(options, lines, plan.inLab());
-        this.administratorKey = new AdministratorKey(credentials);
-        this.statusWriter = new StatusWriter(directory.path(), progress::notice);
-        this.components =
-                new Components(
-                        workers.addTo(lines.all()),
-                        this::launch,
-                        progress::notice,
-                        statusWriter::write);
-        this.starts =
+        this.stop = stop;
+        Path dir = directory.path();
+        Consumer<String> notices = progress::notice;
+        credentials = new Credentials(lines);
+        administratorKey = new AdministratorKey(credentials);
+        components =
+                new Components(workers.addTo(lines.all()), this::launch, notices, this::observed);
+        starts =
                 new MemberStarts(
-                        directory.path(),
                         policy(),
-                        options,
                         lines,
                         components,
                         members,
-                        progress::notice,
+                        notices,
+                        state::apply,
                         this::publishEndpoints);
-        this.switches = new Switches(components, lines, policy(), progress::notice);
+        switches = new Switches(components, lines, policy(), notices);
         switches.admitWith(starts);
-        Manifests manifests = Manifests.of(directory.path()).orElse(null);
-        this.staticPods =
+        control = new Control(policy(), members, components, switches, this::restore, this::answer);
+        Manifests manifests = Manifests.of(dir).orElse(null);
+        staticPods =
                 manifests == null
                         ? null
                         : new StaticPods(
-                                manifests,
-                                policy(),
-                                lines,
-                                components,
-                                starts,
-                                time,
-                                progress::notice);
-        ProgramStarter.Parts parts =
-                new ProgramStarter.Parts(
-                        plan,
-                        credentials,
-                        members,
-                        starts,
-                        workers,
-                        staticPods,
-                        headStart,
-                        directory.logs(),
-                        time,
-                        progress);
-        this.starter = new ProgramStarter(parts);
-        this.heapRecord =
-                new HeapRecord(directory.path(), Heap.ofThisProcess()::sizeBytes, starter::stored);
-    }
-
-    /**
-     * Starts the components, and stops them again if that fails. See {@link ClusterSetup#start}.
-     */
-    void start() {
-        try {
-            heapRecord.check().ifPresent(progress::notice);
-            run(plan.notReady(), plan.from() != null || !directory.isFresh());
-        } catch (RuntimeException | Error e) {
-            stopAll();
-            throw e;
-        }
+                                manifests, policy(), lines, components, starts, time, notices);
+        heapRecord = new HeapRecord(dir, Heap.ofThisProcess()::sizeBytes, starter::stored);
     }
 
     void expectSpareNodes() {
@@ -162,7 +129,7 @@ public final class RunningCluster implements AutoCloseable {
     /** Creates missing credentials, and checks the members' data in parallel to save time. */
     void completeFiles() {
         // Until the components start, a processor is free for the key.
-        if (directory.isFresh() && !options.temporary() && policy().expectsHealth()) {
+        if (directory.isFresh() && !spec.temporary() && policy().expectsHealth()) {
             administratorKey.prepare();
         }
         CompletableFuture<Void> checked =
@@ -177,40 +144,170 @@ public final class RunningCluster implements AutoCloseable {
         }
     }
 
-    /** See {@link LabContainer}. */
-    public boolean inLab() {
-        return plan.inLab();
+    /** Starts the components, and stops them again if that fails. */
+    void start() {
+        ClusterWatch watch = new ClusterWatch(this, directory, state);
+        try {
+            steps.start(
+                    Step.of(this::prepareLaunch),
+                    Step.atEnd(members::close),
+                    new Step(this::launchAll, components::close),
+                    // The components give up their leases as they stop, for which they need etcd.
+                    Step.atEnd(members::liftFaults),
+                    Step.atEnd(administratorKey::close),
+                    new Step(
+                            () -> tools().extensions().forEach(each -> each.started(this)),
+                            () -> tools().extensions().forEach(each -> each.close(progress))),
+                    Step.of(this::takeRequests),
+                    Step.atEnd(starts::close),
+                    staticPods == null
+                            ? Step.of(() -> {})
+                            : new Step(staticPods::watch, staticPods::close),
+                    new Step(watch::start, watch::close),
+                    new Step(this::awaitReady, heapRecord::close));
+        } catch (RuntimeException | Error e) {
+            stopSteps();
+            throw e;
+        }
     }
 
-    Policy policy() {
-        return plan.tools().policy();
+    /** Whether the cluster has data, which is worth a repair. */
+    private boolean isExisting() {
+        return plan.from() != null || !directory.isFresh();
     }
 
-    public ClusterParts parts() {
-        Controls controls = new Controls(policy(), members, components, switches, this::restore);
-        return new ClusterParts(
-                options,
-                lines,
-                controls,
-                staticPods,
-                starter.running(),
-                starter.overrides(),
-                time,
-                progress);
+    private void prepareLaunch() {
+        heapRecord.check().ifPresent(progress::notice);
+        try {
+            Files.createDirectories(directory.logs());
+        } catch (IOException e) {
+            throw UserException.because("logs can't be written", e);
+        }
+        // Workers need several controllers to join, and a broken cluster may never end the head
+        // start.
+        if (!policy().expectsHealth() || spec.workers().enabled()) {
+            headStart.complete(null);
+        }
+        if (spec.host() != Host.PROGRAM) {
+            components.surviveFailures(this::endsTheStart);
+        }
+        if (!directory.isFresh()) {
+            if (spec.host() == Host.PROGRAM) {
+                credentials.requireUnexpired();
+            }
+            credentials.startCheck();
+        }
+    }
+
+    private boolean endsTheStart(String component, Failure error) {
+        return !isExisting()
+                || (!policy().isManaged()
+                        && RestartPolicy.blamesFlags(
+                                spec, component, error, credentials::areDamaged)
+                        && (staticPods == null || !staticPods.isEdited(component)));
+    }
+
+    private void launchAll() {
+        launched = Instant.now();
+        components.startAll();
+        switches.restoreStops();
     }
 
     private Component launch(CommandLines.Line line) {
         return starter.launch(switches.current(line));
     }
 
+    /** Lets shells and commands connect, also before the cluster is ready. */
+    private void takeRequests() {
+        ControlPort port = new ControlPort(control, tools().controlAddress());
+        steps.start(Step.atEnd(port::close));
+        // The lock keeps a concurrent change of the members from being overwritten.
+        synchronized (state) {
+            state.require(new Event.Launched(port.access(EnvFile.text(this))));
+        }
+    }
+
     private void publishEndpoints() {
-        plan.tools().extensions().forEach(each -> each.useEndpoints(lines.etcdEndpoints()));
-        directory.updateEnv(EnvFile.text(this));
+        tools().extensions().forEach(each -> each.useEndpoints(lines.etcdEndpoints()));
+        synchronized (state) {
+            state.apply(new Event.VariablesChanged(EnvFile.text(this)));
+        }
+    }
+
+    private void observed(List<ComponentEntry> entries) {
+        state.apply(new Event.Observed(entries, control.faults()));
+    }
+
+    private void awaitReady() {
+        for (Extension extension : tools().extensions()) {
+            if (extension.finishStart(this, stop)) {
+                return;
+            }
+        }
+        boolean waits = spec.host() != Host.PROGRAM && isExisting();
+        if (readyWait()
+                .await(launched, stop, progress, waits ? this::stalled : ReadyWait.failWith(""))) {
+            finishStart();
+        }
+    }
+
+    private void stalled(Stall causes) {
+        directory.finishStart(false);
+        state.apply(new Event.Stalled(causes.text(), Detached.logBytes(dataDir())));
+        plan.onStall().accept(causes);
+        announced();
+    }
+
+    private void finishStart() {
+        components.ready();
+        // A temporary control plane makes the key only when its kubeconfig is asked for, so
+        // that it doesn't take CPU time from the first test.
+        if (!spec.temporary()) {
+            administratorKey.replace();
+        }
+        if (staticPods != null) {
+            staticPods.awaitMirrors(stop);
+        }
+        if (!spec.components().apiOnly()
+                && !FirstWrites.await(starter.running(), lines, isExisting(), stop)
+                && !isExisting()) {
+            progress.notice(
+                    "Warning: the controllers haven't finished their first writes; see `jarnetes logs kube-controller-manager`");
+        }
+        // A test's first snapshot needs all controllers.
+        if (spec.temporary()) {
+            headStart.complete(null);
+        }
+        var _ = headStart.completeOnTimeout(null, HEAD_START_MILLIS, TimeUnit.MILLISECONDS);
+        credentials.remoteAccess().ifPresent(progress::notice);
+        if (mayHaveSpareNodes) {
+            reportSpareNodes();
+        }
+        markReady();
+    }
+
+    public void markReady() {
+        directory.finishStart(true);
+        state.require(new Event.BecameReady());
+        heapRecord.start();
+        wasReady.complete(null);
+    }
+
+    /** Lets {@code up --detach} return, because all that the user must read has been printed. */
+    public void announced() {
+        state.apply(new Event.Announced());
+    }
+
+    private String answer(String question) {
+        return tools().extensions().stream()
+                .flatMap(each -> each.answer(question).stream())
+                .findFirst()
+                .orElseThrow(
+                        () -> new UserException("this control plane has no answer to " + question));
     }
 
     private void restore(String staged) {
         progress.notice("restarting on a restored snapshot");
-        members.liftFaults();
         switches.restartAround(() -> {
             new Swap(directory.path()).run(staged);
             launched = Instant.now();
@@ -221,7 +318,7 @@ public final class RunningCluster implements AutoCloseable {
                 policy().expectsHealth()
                         ? ReadyWait.failWith("the snapshot is restored, but ")
                         : _ -> over.complete(null);
-        if (!readyWait().await(launched, over, Progress.silent(), onStall)) {
+        if (!readyWait().await(launched, over, StartProgress.silent(), onStall)) {
             if (!stop.isDone()) {
                 return;
             }
@@ -234,94 +331,28 @@ public final class RunningCluster implements AutoCloseable {
     }
 
     private void reportSpareNodes() {
-        SpareNodes.notice(options, apiServer(), pki()).ifPresent(progress::notice);
+        SpareNodes.notice(lines, pki(), plan.from() != null).ifPresent(progress::notice);
     }
 
-    private void run(@Nullable Consumer<Stall> notReady, boolean existing) {
-        try {
-            Files.createDirectories(directory.logs());
-        } catch (IOException e) {
-            throw UserException.because("logs can't be written", e);
-        }
-        // Workers need several controllers to join, and a broken cluster may never end the head
-        // start.
-        if (!policy().expectsHealth() || options.workers().enabled()) {
-            headStart.complete(null);
-        }
-        if (notReady != null) {
-            components.surviveFailures((name, error) ->
-                    !existing
-                            || (!policy().isManaged()
-                                    && RestartPolicy.blamesFlags(
-                                            options, name, error, credentials::areDamaged)
-                                    && (staticPods == null || !staticPods.isEdited(name))));
-        }
-        if (!directory.isFresh()) {
-            if (notReady == null) {
-                credentials.requireUnexpired();
-            }
-            credentials.startCheck();
-        }
-        launched = Instant.now();
-        components.startAll();
-        switches.restoreStops();
-        if (staticPods != null) {
-            staticPods.watch();
-        }
-        plan.tools().extensions().forEach(each -> each.started(this));
-        for (Extension extension : plan.tools().extensions()) {
-            if (extension.finishStart(this, stop)) {
-                return;
-            }
-        }
-        Consumer<Stall> onStall = notReady != null && existing ? notReady : ReadyWait.failWith("");
-        if (readyWait().await(launched, stop, progress, onStall)) {
-            announceReady(existing);
-        }
+    /** Completes {@link #failed}, which ends a start too. */
+    void fail(String why) {
+        components.failed().complete(new Failure(Failure.Kind.OTHER, why));
     }
 
-    /** Lets shells and commands connect before the cluster is ready. */
-    public void allowUnready() {
-        synchronized (directory) {
-            directory.writeEnv(EnvFile.text(this));
+    /** Ends the components at once, because they would write into deleted files. */
+    void abandon(String why) {
+        members.killAll();
+        // Containers would outlast the process, so they need an orderly stop.
+        if (spec.workers().containers() == 0) {
+            plan.onGone().accept(why);
         }
+        fail(why);
+        components.close();
     }
 
-    private void announceReady(boolean existing) {
-        components.ready();
-        // A temporary control plane makes the key only when its kubeconfig is asked for, so
-        // that it doesn't take CPU time from the first test.
-        if (!options.temporary()) {
-            administratorKey.replace();
-        }
-        if (staticPods != null) {
-            staticPods.awaitMirrors(stop);
-        }
-        if (!options.components().apiOnly()
-                && !FirstWrites.await(starter.running(), lines, existing, stop)
-                && !existing) {
-            progress.notice(
-                    "Warning: the controllers haven't finished their first writes; see `jarnetes logs kube-controller-manager`");
-        }
-        // A test's first snapshot needs all controllers.
-        if (options.temporary()) {
-            headStart.complete(null);
-        }
-        var _ = headStart.completeOnTimeout(null, HEAD_START_MILLIS, TimeUnit.MILLISECONDS);
-        credentials.remoteAccess().ifPresent(progress::notice);
-        if (mayHaveSpareNodes) {
-            reportSpareNodes();
-        }
-        markReady();
-    }
-
-    public void markReady() {
-        // The lock keeps a concurrent membership change from being overwritten.
-        synchronized (directory) {
-            directory.ready(EnvFile.text(this));
-        }
-        heapRecord.start();
-        wasReady.complete(null);
+    /** Completes when the control plane can't go on. */
+    public CompletableFuture<String> failed() {
+        return components.failed().thenApply(Failure::text);
     }
 
     /** When the components were last started all together. */
@@ -330,50 +361,42 @@ public final class RunningCluster implements AutoCloseable {
     }
 
     public ReadyWait readyWait() {
-        return new ReadyWait(
-                directory, lines, options, credentials, components, plan.tools().diagnoser());
+        return new ReadyWait(directory, lines, credentials, components, tools().diagnoser());
     }
 
-    public CompletableFuture<String> failed() {
-        return components.failed().thenApply(Failure::text);
+    /** The specification, with what the data directory has kept. */
+    public ClusterSpec spec() {
+        return spec;
     }
 
-    /** A member's error, if so many have failed for good that etcd has no quorum. */
-    Optional<String> etcdFailure() {
-        Map<String, String> errors = new TreeMap<>();
-        for (ComponentStatus each : components()) {
-            if (each.state() == ComponentStatus.State.FAILED) {
-                errors.put(each.name(), each.name() + " has failed: " + each.lastReason());
-            }
-        }
-        return errors.isEmpty() || lines.majorityRuns(name -> !errors.containsKey(name))
-                ? Optional.empty()
-                : errors.values().stream().findFirst();
+    public CommandLines lines() {
+        return lines;
     }
 
-    public List<ComponentStatus> components() {
-        return components.statuses();
+    public Control control() {
+        return control;
     }
 
-    public void stopComponent(String name) {
-        switches.stop(name);
+    public ProgramStarter programs() {
+        return starter;
     }
 
-    public void startComponent(String name) {
-        switches.start(name);
+    /** Null unless the cluster has static Pods. */
+    public @Nullable StaticPods staticPods() {
+        return staticPods;
     }
 
-    public String apiServer() {
-        return lines.apiserverUrl();
+    public ServerTime time() {
+        return time;
+    }
+
+    public StartProgress progress() {
+        return progress;
     }
 
     public Path kubeconfig() {
         administratorKey.replace();
         return pki().kubeconfig("admin");
-    }
-
-    public List<String> etcdEndpoints() {
-        return lines.etcdEndpoints();
     }
 
     public PkiDirectory pki() {
@@ -384,31 +407,33 @@ public final class RunningCluster implements AutoCloseable {
         return directory.path();
     }
 
-    public boolean insecureEtcd() {
-        return options.insecureEtcd();
+    StartPlan.Tools tools() {
+        return plan.tools();
+    }
+
+    Policy policy() {
+        return tools().policy();
     }
 
     @Override
-    public void close() {
-        stopAll();
-        workers.close(progress);
-        directory.close();
+    public synchronized void close() {
+        if (state.current().phase() == Phase.STOPPED) {
+            return;
+        }
+        Failure error = stop.isDone() ? null : components.failed().getNow(null);
+        try (directory) {
+            stopSteps();
+            directory.finishStart(false);
+            // A new cluster at the path of one that is gone has taken its containers' names.
+            if (!directory.isGone() || !Remembered.existsIn(dataDir())) {
+                workers.close(progress);
+            }
+            state.apply(new Event.Ended(error, Detached.logBytes(dataDir())));
+        }
     }
 
-    private void stopAll() {
-        heapRecord.close();
-        if (staticPods != null) {
-            staticPods.close();
-        }
-        starts.close();
-        directory.removeEnv();
-        plan.tools().extensions().forEach(each -> each.close(progress));
-        // The other components give up their leases as they stop, for which they need etcd.
-        members.liftFaults();
-
-        administratorKey.close();
-        components.close();
-        statusWriter.close();
-        members.close();
+    private void stopSteps() {
+        state.apply(new Event.StopBegan());
+        steps.stop();
     }
 }

@@ -7,9 +7,9 @@ import io.jarnetes.cluster.components.Components;
 import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.Prompt;
 import io.jarnetes.cluster.observe.Patience;
+import io.jarnetes.cluster.text.StartProgress;
 import io.jarnetes.cluster.timeout.ProgressTimeout;
 import io.jarnetes.cluster.timeout.StopSignal;
-import io.jarnetes.launcher.Progress;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +23,7 @@ import java.util.concurrent.Semaphore;
  * Follows the progress of a start, and looks for the cause when it stalls. It has its own thread,
  * because a check of readiness can wait half a minute for a broken cluster.
  */
-public final class StallWatch implements Progress, AutoCloseable {
+public final class StallWatch implements StartProgress, AutoCloseable {
 
     /** How long a start may stall without a known cause. */
     private static final Duration STALL_LIMIT = Duration.ofSeconds(180);
@@ -40,7 +40,7 @@ public final class StallWatch implements Progress, AutoCloseable {
     private final Path dir;
     private final Diagnoser diagnoser;
     private final Components components;
-    private final Progress shown;
+    private final StartProgress shown;
     private final Patience patience;
     private final Set<String> passed = ConcurrentHashMap.newKeySet();
     private final StopSignal signal = new StopSignal();
@@ -57,7 +57,7 @@ public final class StallWatch implements Progress, AutoCloseable {
             Path dir,
             Diagnoser diagnoser,
             Components components,
-            Progress shown,
+            StartProgress shown,
             Patience patience) {
         this.patience = patience;
         this.dir = dir;

@@ -1,7 +1,7 @@
 package io.jarnetes.cluster.up;
 
 import io.jarnetes.cluster.text.CommandName;
-import io.jarnetes.launcher.Progress;
+import io.jarnetes.cluster.text.StartProgress;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.function.LongSupplier;
@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
  * being waited for, at the beginning and whenever nothing has been printed for a while. Later it
  * prints which components end and restart.
  */
-public final class StartLog implements Progress {
+public final class StartLog implements StartProgress {
 
     private static final Duration SILENCE = Duration.ofSeconds(2);
     private static final Duration LONG_SILENCE = Duration.ofSeconds(10);

@@ -3,8 +3,8 @@
  * RunningCluster} runs the components.
  *
  * <p>Invariants: a component is started with the command line that {@code --print-commands} prints
- * for it, except that a member of etcd may get other {@code --initial-cluster} flags; nothing is
- * written before ports, lock and directory have been checked.
+ * for it, except that a member of etcd may get other {@code --initial-cluster} flags; nothing but
+ * the state is written before ports, lock and directory have been checked.
  */
 @NullMarked
 package io.jarnetes.cluster.up;

@@ -1,6 +1,6 @@
 package io.jarnetes.cluster.workers;
 
-import io.jarnetes.launcher.workers.Worker;
+import io.jarnetes.cluster.spec.Worker;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

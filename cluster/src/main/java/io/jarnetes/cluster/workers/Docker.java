@@ -2,8 +2,8 @@ package io.jarnetes.cluster.workers;
 
 import io.jarnetes.base.Failure;
 import io.jarnetes.cluster.directory.TemporaryFolder;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.cluster.timeout.ProgressTimeout;
-import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Platform;
 import io.jarnetes.os.SystemError;
 import java.io.File;

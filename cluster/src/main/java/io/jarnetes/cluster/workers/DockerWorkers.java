@@ -6,12 +6,12 @@ import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.cluster.directory.WorkerFiles;
 import io.jarnetes.cluster.network.BindAddress;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.spec.Worker;
+import io.jarnetes.cluster.spec.WorkerOptions;
+import io.jarnetes.cluster.text.StartProgress;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.kubemodel.simulated.WorkerAdvice;
-import io.jarnetes.launcher.Progress;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.WorkerOptions;
-import io.jarnetes.launcher.text.UserException;
-import io.jarnetes.launcher.workers.Worker;
 import io.jarnetes.os.Platform;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,12 +52,12 @@ public final class DockerWorkers {
      * @return the options with this machine's address in that network
      */
     public WorkerOptions prepare(
-            WorkerOptions asked, Progress progress, CompletableFuture<Void> stop) {
+            WorkerOptions asked, StartProgress progress, CompletableFuture<Void> stop) {
         if (asked.containers() == 0) {
             return asked;
         }
         requireLocalEngine();
-        Remembered before = Remembered.read(dataDir);
+        Remembered before = Remembered.read(dataDir).finished();
         ClusterLabel own = ClusterLabel.of(dataDir);
         label = own;
         fresh = !before.exists();
@@ -171,16 +171,16 @@ public final class DockerWorkers {
      * Removes the containers and the network. The volumes stay, with the Pods' data and images,
      * unless the cluster is a temporary one.
      */
-    public void close(Progress progress) {
+    public void close(StartProgress progress) {
         release(temporary, progress);
     }
 
     /** Cleans up after a start that has failed; a first one leaves no volumes either. */
-    public void discard(Progress progress) {
+    public void discard(StartProgress progress) {
         release(fresh, progress);
     }
 
-    private void release(boolean withVolumes, Progress progress) {
+    private void release(boolean withVolumes, StartProgress progress) {
         try {
             if (label != null) {
                 remove(label);
@@ -215,7 +215,7 @@ public final class DockerWorkers {
     }
 
     /** The lines that {@code up} adds when it is ready. */
-    public static String readyText(UpOptions options) {
+    public static String readyText(ClusterSpec options) {
         if (options.workers().containers() == 0) {
             return "";
         }

@@ -2,7 +2,7 @@ package io.jarnetes.cluster.workers;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
-import io.jarnetes.launcher.workers.Worker;
+import io.jarnetes.cluster.spec.Worker;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;

@@ -1,8 +1,8 @@
 package io.jarnetes.cluster.workers;
 
 import io.jarnetes.cluster.directory.TemporaryFolder;
-import io.jarnetes.launcher.Progress;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.text.StartProgress;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.os.Folders;
 import java.io.IOException;
 import java.io.InputStream;
@@ -50,7 +50,7 @@ final class WorkerImage {
             Docker docker,
             String prebuilt,
             Path logs,
-            Progress progress,
+            StartProgress progress,
             CompletableFuture<Void> stop) {
         if (prebuilt.contains("@")) {
             throw new UserException(

@@ -1,16 +1,16 @@
 package io.jarnetes.cluster.workers;
 
-import io.jarnetes.cluster.directory.LabContainer;
 import io.jarnetes.cluster.directory.Policy;
 import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.cluster.network.BindAddress;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.spec.Host;
+import io.jarnetes.cluster.spec.Worker;
+import io.jarnetes.cluster.spec.WorkerOptions;
 import io.jarnetes.cluster.text.CommandName;
 import io.jarnetes.cluster.text.ShellSyntax;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.kubemodel.simulated.WorkerAdvice;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.WorkerOptions;
-import io.jarnetes.launcher.text.UserException;
-import io.jarnetes.launcher.workers.Worker;
 import io.jarnetes.os.Platform;
 import io.jarnetes.os.UserShell;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ public final class WorkerRules {
     /**
      * @throws UserException if the options contradict each other or the data directory
      */
-    public static void check(UpOptions options, Remembered remembered, WorkerAdvice advice) {
+    public static void check(ClusterSpec options, Remembered remembered, WorkerAdvice advice) {
         WorkerOptions workers = options.workers();
         // Pods and volumes that were only simulated would begin to run, or real ones would vanish.
         if (remembered.exists() && !kind(remembered.workers()).equals(kind(workers))) {
@@ -67,7 +67,7 @@ public final class WorkerRules {
             return WorkerAdvice.none(policy.refusesWorkers().get());
         }
         if (!Platform.current().runsContainers()
-                || LabContainer.isIndicatedBy(env)
+                || Host.of(env, false) == Host.LAB
                 || env.containsKey(policy.container().hostVariable())
                 || ProcessHandle.current().pid() == 1) {
             return WorkerAdvice.LAB;
@@ -83,7 +83,7 @@ public final class WorkerRules {
         return workers.enabled() ? "external workers" : "simulated nodes";
     }
 
-    private static void checkAddress(UpOptions options, WorkerOptions workers) {
+    private static void checkAddress(ClusterSpec options, WorkerOptions workers) {
         if (BindAddress.of(options.bindAddress()).address().isAnyLocalAddress()) {
             return;
         }

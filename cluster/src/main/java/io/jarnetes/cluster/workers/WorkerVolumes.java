@@ -2,8 +2,8 @@ package io.jarnetes.cluster.workers;
 
 import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.PrivateFile;
-import io.jarnetes.launcher.text.UserException;
-import io.jarnetes.launcher.workers.Worker;
+import io.jarnetes.cluster.spec.Worker;
+import io.jarnetes.cluster.text.UserException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,10 +8,10 @@ import io.jarnetes.base.Failure.Kind;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.ServerTime;
-import io.jarnetes.launcher.ComponentOptions;
-import io.jarnetes.launcher.ComponentStatus;
-import io.jarnetes.launcher.ComponentStatus.State;
-import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.spec.ComponentOptions;
+import io.jarnetes.cluster.state.ComponentStatus;
+import io.jarnetes.cluster.state.ComponentStatus.State;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -174,8 +174,8 @@ class ComponentsTest {
         String flag = "cert-file=" + dir.resolve("my.crt");
         String subject = file == null ? "" : dir.resolve(file).toString();
         Failure error = new Failure(kind, subject, "tls: --cert-file of a member in " + dir, "");
-        UpOptions options =
-                UpOptions.usual(dir)
+        ClusterSpec options =
+                ClusterSpec.usual(dir)
                         .withComponents(
                                 new ComponentOptions(false, Map.of("etcd", List.of(flag)), true));
         assertThat(RestartPolicy.blamesFlags(options, component, error, () -> keysDamaged))

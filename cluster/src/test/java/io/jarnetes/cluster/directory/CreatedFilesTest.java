@@ -2,8 +2,8 @@ package io.jarnetes.cluster.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.launcher.ComponentOptions;
-import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.spec.ComponentOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ class CreatedFilesTest {
         CreatedFiles created = new CreatedFiles(dir);
         create(dir, "etcd-1/member/snap/db", "pki/ca.key", "logs/etcd-1.log", "jarnetes.lock");
         create(dir, usersFiles);
-        created.delete(UpOptions.usual(dir));
+        created.delete(ClusterSpec.usual(dir));
     }
 
     @Test
@@ -52,10 +52,10 @@ class CreatedFilesTest {
         create(data, "audit/requests.log");
         String flag = "audit-log-path=" + data.resolve("audit/requests.log");
         created.delete(
-                UpOptions.usual(data)
+                ClusterSpec.usual(data)
                         .withComponents(
                                 new ComponentOptions(
-                                        false, Map.of("kube-apiserver", List.of(flag)))));
+                                        false, Map.of("kube-apiserver", List.of(flag)), true)));
         assertThat(data).doesNotExist();
     }
 

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.jarnetes.base.FreePorts;
-import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.state.MemberSlot;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -20,8 +21,8 @@ class PortsTest {
             List<MemberSlot> kept = List.of(new MemberSlot(1, 0, port, MemberSlot.Role.VOTER));
             Ports ports =
                     Ports.choose(
-                            UpOptions.ephemeral(dir),
-                            kept,
+                            ClusterSpec.ephemeral(dir),
+                            Ports.NONE.withMembers(kept),
                             () -> catchThrowable(ending::close) == null);
             assertThat(ports.members().getFirst().peerPort()).isEqualTo(port);
         }

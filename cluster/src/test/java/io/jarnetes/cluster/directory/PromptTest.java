@@ -6,7 +6,6 @@ import io.jarnetes.cluster.text.Command;
 import io.jarnetes.cluster.text.CommandName;
 import io.jarnetes.cluster.text.ShellSyntax;
 import io.jarnetes.os.UserShell;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -100,27 +99,5 @@ class PromptTest {
         assertThat(prompt(UserShell.CMD).lines(commands))
                 .containsExactly("hack/run status --data-dir \"my lab\"");
         assertThat(Prompt.ofToolsShell().lines(commands)).containsExactly("jarnetes status");
-    }
-
-    @Test
-    void storedCommandsKeepTheirWords(@TempDir Path dir) throws IOException {
-        List<Command> commands =
-                List.of(
-                        Command.jarnetes("snapshot", "restore", "my lab"),
-                        Command.etcdctl("defrag"));
-        List<MemberFile.Advice> advice =
-                List.of(new MemberFile.Advice("etcd-2", false, "why", commands));
-        MemberFile.writeUnstarted(dir, advice, Policy.USUAL);
-        assertThat(MemberFile.unstarted(dir)).isEqualTo(advice);
-    }
-
-    @Test
-    void aMemberWhoseCommandsAreTextStillCounts(@TempDir Path dir) throws IOException {
-        Files.writeString(
-                dir.resolve("jarnetes.unstarted"),
-                "etcd-2\tfalse\twhy\tjarnetes member start etcd-2\n");
-        assertThat(MemberFile.unstartedVoters(dir)).isOne();
-        assertThat(MemberFile.unstarted(dir).getFirst().commands())
-                .containsExactly(Command.jarnetes("member", "start", "etcd-2"));
     }
 }

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.cluster.components.CommandLines;
 import io.jarnetes.cluster.directory.MemberData;
-import io.jarnetes.cluster.directory.MemberSlot;
 import io.jarnetes.cluster.directory.Ports;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.state.MemberSlot;
 import io.jarnetes.etcd.ctl.etcdutl.EtcdutlProgram;
 import io.jarnetes.etcd.raft.message.ConfChange;
 import io.jarnetes.etcd.raft.message.ConfChangeType;
@@ -17,7 +18,6 @@ import io.jarnetes.etcd.storage.wal.Wal;
 import io.jarnetes.etcd.storage.wal.WalOptions;
 import io.jarnetes.etcd.storage.wal.WalSnapshot;
 import io.jarnetes.launcher.Commands;
-import io.jarnetes.launcher.UpOptions;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,8 +37,8 @@ class InterruptedRemovalTest {
 
     @BeforeEach
     void twoVoters() throws Exception {
-        UpOptions options = UpOptions.ephemeral(dir).withMembers(2);
-        lines = new CommandLines(options, List.of(), Ports.choose(options, List.of()), dir, "id");
+        ClusterSpec options = ClusterSpec.ephemeral(dir).withMembers(2);
+        lines = new CommandLines(options, Ports.choose(options, Ports.NONE), "id");
         Path snapshot = Fixtures.put(dir.resolve("snapshot.db"), "key", "value");
         List<String> peers =
                 lines.members().stream().map(each -> each.name() + "=" + each.peerUrl()).toList();

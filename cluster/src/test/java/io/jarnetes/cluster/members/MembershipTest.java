@@ -7,19 +7,22 @@ import io.jarnetes.cluster.advice.Cures;
 import io.jarnetes.cluster.components.CommandLines;
 import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.MemberData;
-import io.jarnetes.cluster.directory.MemberFile;
-import io.jarnetes.cluster.directory.MemberList;
-import io.jarnetes.cluster.directory.MemberSlot;
+import io.jarnetes.cluster.directory.MemberFolders;
 import io.jarnetes.cluster.directory.Policy;
 import io.jarnetes.cluster.directory.Ports;
 import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.cluster.directory.SecretivePolicy;
+import io.jarnetes.cluster.directory.StateFile;
+import io.jarnetes.cluster.directory.StateWriter;
 import io.jarnetes.cluster.manifests.Manifest;
 import io.jarnetes.cluster.manifests.ManifestWriter;
 import io.jarnetes.cluster.manifests.Manifests;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.state.MemberAdvice;
+import io.jarnetes.cluster.state.MemberList;
+import io.jarnetes.cluster.state.MemberSlot;
 import io.jarnetes.cluster.text.ShellSyntax;
 import io.jarnetes.etcd.storage.membership.Member;
-import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.os.Folders;
 import io.jarnetes.tests.support.TestPorts;
 import java.io.IOException;
@@ -49,23 +52,24 @@ class MembershipTest {
     private boolean authEnabled;
     private CommandLines lines;
     private Membership membership;
+    private StateWriter state;
 
     @BeforeEach
     void threeMembers() throws IOException {
-        UpOptions options = UpOptions.ephemeral(dir);
-        Ports ports = Ports.choose(options, List.of());
+        ClusterSpec options = ClusterSpec.ephemeral(dir);
+        Ports ports = Ports.choose(options, Ports.NONE);
         try (DataDirectory directory = DataDirectory.open(dir)) {
-            directory.remember(options, ports, "host");
+            state = directory.begin(notices::add);
+            directory.remember(options, ports, null);
         }
-        lines = new CommandLines(options, List.of(), ports, dir, "id");
+        lines = new CommandLines(options, ports, "id");
         membership =
                 new Membership(
-                        dir,
                         Policy.USUAL,
-                        options,
                         lines,
                         () -> authEnabled,
                         notices::add,
+                        state::apply,
                         () -> {});
         for (CommandLines.Member each : lines.members()) {
             long id = members.size() + 1L;
@@ -101,7 +105,7 @@ class MembershipTest {
 
     private String freeUrl() {
         return lines.peerUrl(
-                Ports.firstFree(UpOptions.LOOPBACK, TestPorts.take(1), lines.ports()::has));
+                Ports.firstFree(ClusterSpec.LOOPBACK, TestPorts.take(1), lines.ports()::has));
     }
 
     private void refused(String name, String... words) {
@@ -111,21 +115,21 @@ class MembershipTest {
 
     @Test
     void aReplacementNeedsAnAdditionAndAnEmptyFolder() throws IOException {
-        assertThat(MemberFile.exists(dir)).isFalse();
+        assertThat(Remembered.read(dir).ports().membersChanged()).isFalse();
         String url = lines.members().getFirst().peerUrl();
         remove(1);
         refused("etcd-1", "hasn't been added again", "old member's data", "member add etcd-1");
         add(0xa, url);
         refused("etcd-1", "member a was added", "old member's data");
-        assertThat(MemberFile.unstarted(dir).getFirst().commands()).hasSize(2);
+        assertThat(unstarted().getFirst().commands()).hasSize(2);
         membership.admitReplacements();
         assertThat(lines.isMember("etcd-1")).isFalse();
 
         Folders.delete(dir.resolve("etcd-1"));
-        assertThat(MemberFile.unstarted(dir).getFirst().commands()).hasSize(1);
+        assertThat(unstarted().getFirst().commands()).hasSize(1);
         membership.admitReplacements();
         assertThat(membership.starting("etcd-1", true)).as("joins").isTrue();
-        assertThat(MemberFile.unstarted(dir)).isEmpty();
+        assertThat(unstarted()).isEmpty();
     }
 
     @Test
@@ -139,15 +143,14 @@ class MembershipTest {
                 manifests.file("etcd-4"), third.text().replace("name: etcd-3", "name: etcd-4"));
         add(0xa, freeUrl());
         refused("etcd-4", "belongs to etcd-3; give etcd-4 its own folder");
-        assertThat(MemberFile.unstarted(dir).getFirst().commands())
-                .containsExactly(Cures.startMember("etcd-4"));
+        assertThat(unstarted().getFirst().commands()).containsExactly(Cures.startMember("etcd-4"));
     }
 
     @Test
     void aMemberOnANewPortIsOfferedANameWithoutAFolder() {
         remove(1);
         add(0xa, freeUrl());
-        assertThat(MemberFile.unstarted(dir).getFirst().name()).isEqualTo("etcd-4");
+        assertThat(unstarted().getFirst().name()).isEqualTo("etcd-4");
     }
 
     @Test
@@ -191,14 +194,14 @@ class MembershipTest {
         set(started(0xa, "etcd-12", second));
         assertThat(lines.etcdEndpoints()).hasSize(5);
         remove(1);
-        assertThat(CommandLines.ofLastStart(dir, Remembered.read(dir)).members())
+        assertThat(CommandLines.ofLastStart(dir).members())
                 .isEqualTo(lines.members())
                 .extracting(CommandLines.Member::name)
                 .containsExactly("etcd-2", "etcd-3", "etcd-5", "etcd-12");
         try (DataDirectory directory = DataDirectory.open(dir)) {
-            directory.check(UpOptions.ephemeral(dir).withMembers(3));
-            directory.check(UpOptions.ephemeral(dir).withMembers(4));
-            assertThatThrownBy(() -> directory.check(UpOptions.ephemeral(dir).withMembers(5)))
+            directory.check(ClusterSpec.ephemeral(dir).withMembers(3));
+            directory.check(ClusterSpec.ephemeral(dir).withMembers(4));
+            assertThatThrownBy(() -> directory.check(ClusterSpec.ephemeral(dir).withMembers(5)))
                     .hasMessageContaining("a cluster of 4 members");
         }
     }
@@ -224,12 +227,11 @@ class MembershipTest {
     void aPolicyCanGiveReasonsWithoutRecipes() throws IOException {
         membership =
                 new Membership(
-                        dir,
                         new SecretivePolicy(),
-                        UpOptions.ephemeral(dir),
                         lines,
                         () -> authEnabled,
                         notices::add,
+                        state::apply,
                         () -> {});
         membership.follow(list());
         Folders.delete(dir.resolve("etcd-3"));
@@ -245,7 +247,7 @@ class MembershipTest {
         set(started(2, "etcd-2", lines.apiserverUrl()));
         said.add(notices.getFirst());
         said.add(membership.nameHint().orElseThrow());
-        assertThat(MemberFile.unstarted(dir).getFirst().commands()).isEmpty();
+        assertThat(unstarted().getFirst().commands()).isEmpty();
         for (String text : said) {
             assertThat(text)
                     .contains(SecretivePolicy.HINT)
@@ -281,15 +283,22 @@ class MembershipTest {
     @Test
     void aPeerUrlOnAUsualClientPortDoesNotPreventTheNextStart() throws IOException {
         List<MemberSlot> slots = List.of(new MemberSlot(2, 32379, 22379, MemberSlot.Role.VOTER));
-        MemberFile.write(dir, slots);
-        assertThat(Ports.plan(UpOptions.usual(dir), slots).members()).isEqualTo(slots);
+
+        assertThat(Ports.plan(ClusterSpec.usual(dir), Ports.NONE.withMembers(slots)).members())
+                .isEqualTo(slots);
     }
 
     @Test
     void addedMembersPreferThePortsThatTheToolsShellForwards() {
-        assertThat(Ports.clientPortsFor(UpOptions.usual(dir).withMembers(1), 4, 0))
+        assertThat(Ports.clientPortsFor(ClusterSpec.usual(dir).withMembers(1), 4, 0))
                 .startsWith(42379, 52379);
-        assertThat(Ports.clientPortsFor(UpOptions.usual(dir), 9, 52379)).startsWith(52379, 2379);
-        assertThat(Ports.clientPortsFor(UpOptions.ephemeral(dir), 4, 0)).isEmpty();
+        assertThat(Ports.clientPortsFor(ClusterSpec.usual(dir), 9, 52379)).startsWith(52379, 2379);
+        assertThat(Ports.clientPortsFor(ClusterSpec.ephemeral(dir), 4, 0)).isEmpty();
+    }
+
+    private List<MemberAdvice> unstarted() {
+        return StateFile.read(dir).members().unstarted().stream()
+                .map(advice -> MemberFolders.clearing(dir, advice))
+                .toList();
     }
 }

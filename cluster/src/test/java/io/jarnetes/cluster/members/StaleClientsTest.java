@@ -10,11 +10,11 @@ import io.jarnetes.base.ServerTime;
 import io.jarnetes.cluster.components.CommandLines;
 import io.jarnetes.cluster.components.Component;
 import io.jarnetes.cluster.components.Components;
-import io.jarnetes.cluster.directory.MemberSlot;
 import io.jarnetes.cluster.directory.Ports;
-import io.jarnetes.launcher.ComponentStatus;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.state.ComponentStatus;
+import io.jarnetes.cluster.state.MemberSlot;
+import io.jarnetes.cluster.text.UserException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -48,9 +48,8 @@ class StaleClientsTest {
 
     @BeforeEach
     void startAll() {
-        UpOptions options = UpOptions.ephemeral(dir);
-        CommandLines lines =
-                new CommandLines(options, List.of(), Ports.choose(options, List.of()), dir, "id");
+        ClusterSpec options = ClusterSpec.ephemeral(dir);
+        CommandLines lines = new CommandLines(options, Ports.choose(options, Ports.NONE), "id");
         components = new Components(lines.all(), this::launch, _ -> {}, _ -> {});
         clients = new StaleClients(lines, components, _ -> {});
         components.startAll();

@@ -2,15 +2,17 @@ package io.jarnetes.cluster.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.base.probe.MemberAction;
 import io.jarnetes.cluster.components.EtcdAccess;
+import io.jarnetes.cluster.control.Request;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.spec.ComponentOptions;
+import io.jarnetes.cluster.text.StartProgress;
 import io.jarnetes.cluster.up.ClusterSetup;
 import io.jarnetes.cluster.up.RunningCluster;
 import io.jarnetes.cluster.up.StartPlan;
 import io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram;
 import io.jarnetes.launcher.Commands;
-import io.jarnetes.launcher.ComponentOptions;
-import io.jarnetes.launcher.Progress;
-import io.jarnetes.launcher.UpOptions;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,28 +28,29 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ObserverTest {
 
-    private static RunningCluster start(UpOptions options) {
-        UpOptions small =
+    private static RunningCluster start(ClusterSpec options) {
+        ClusterSpec small =
                 options.withMembers(1)
                         .withNodes(0)
-                        .withComponents(new ComponentOptions(true, Map.of()));
+                        .withComponents(new ComponentOptions(true, Map.of(), true));
         return ClusterSetup.start(
                 new StartPlan(small, StartPlan.Tools.NONE),
-                Progress.silent(),
+                StartProgress.silent(),
                 new CompletableFuture<>());
     }
 
     @Test
     void aMemberThatRefusesAnonymousCallsStillShowsItsRoleAndVersion(@TempDir Path dir)
             throws Exception {
-        try (RunningCluster cluster = start(UpOptions.ephemeral(dir).withInsecureEtcd());
+        try (RunningCluster cluster =
+                        start(ClusterSpec.ephemeral(dir).with(draft -> draft.insecureEtcd = true));
                 Observer observer = Observer.of(dir)) {
-            cluster.stopComponent("kube-apiserver");
+            cluster.control().execute(Request.stop("kube-apiserver"));
             for (String words : List.of("user add root:secret", "auth enable")) {
                 String line =
                         words
                                 + " --command-timeout=5m --dial-timeout=5m --endpoints="
-                                + cluster.etcdEndpoints().getFirst();
+                                + cluster.lines().etcdEndpoints().getFirst();
                 assertThat(
                                 Commands.run(
                                                 new EtcdctlProgram(InputStream.nullInputStream()),
@@ -64,7 +67,7 @@ class ObserverTest {
 
     @Test
     void aRepairedKeyIsUsedInTheSameRound(@TempDir Path dir) throws Exception {
-        try (RunningCluster cluster = start(UpOptions.ephemeral(dir));
+        try (RunningCluster cluster = start(ClusterSpec.ephemeral(dir));
                 Observer observer = Observer.of(dir, Duration.ofMinutes(5))) {
             ObservedMember member = observer.members().getFirst();
             Path key = cluster.pki().key(EtcdAccess.CLIENT);
@@ -79,17 +82,27 @@ class ObserverTest {
     @Test
     @Timeout(300)
     void aMemberThatEndsDuringARoundIsNotWaitedFor(@TempDir Path dir) {
-        try (RunningCluster cluster = start(UpOptions.ephemeral(dir));
+        try (RunningCluster cluster = start(ClusterSpec.ephemeral(dir));
                 Observer observer = Observer.of(dir, Duration.ofHours(1))) {
             ObservedMember member = observer.members().getFirst();
             assertThat(member.health()).isEqualTo(Health.OK);
-            cluster.stopComponent("kube-apiserver");
-            cluster.stopComponent("etcd-1");
+            cluster.control().execute(Request.stop("kube-apiserver"));
+            cluster.control().execute(Request.stop("etcd-1"));
 
             assertThat(member.list()).isEmpty();
             assertThat(member.deniesApiServer()).isEmpty();
             assertThat(member.health()).as("the first answer").isEqualTo(Health.OK);
             assertThat(member.healthNow()).isEqualTo(Health.SILENT);
+        }
+    }
+
+    @Test
+    void aPausedMemberIsNotWaitedFor(@TempDir Path dir) {
+        try (RunningCluster cluster = start(ClusterSpec.ephemeral(dir))) {
+            cluster.control().execute(new Request.Act(MemberAction.PAUSE, List.of("etcd-1")));
+            try (Observer observer = Observer.of(dir, Duration.ofHours(1))) {
+                assertThat(observer.members().getFirst().health()).isEqualTo(Health.SILENT);
+            }
         }
     }
 }

@@ -1,11 +1,8 @@
 package io.jarnetes.cluster.up;
 
 import io.jarnetes.cluster.directory.DataDirectory;
-import io.jarnetes.cluster.workers.DockerWorkers;
-import io.jarnetes.kubemodel.simulated.WorkerAdvice;
-import io.jarnetes.launcher.Progress;
-import io.jarnetes.launcher.UpOptions;
-import java.util.List;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.text.StartProgress;
 import java.util.concurrent.CompletableFuture;
 
 /** Takes the steps of a start that come before the components run. */
@@ -13,21 +10,19 @@ public final class Prepared {
 
     private Prepared() {}
 
-    public static RunningCluster cluster(
-            DataDirectory directory, UpOptions options, String... missingImages) {
-        return ClusterSetup.prepare(
-                directory,
-                new StartPlan(
-                        options,
-                        List.of(missingImages),
-                        StartPlan.Tools.NONE,
-                        false,
-                        false,
-                        WorkerAdvice.LAB,
-                        null,
-                        null),
-                new DockerWorkers(directory.path()),
-                Progress.silent(),
-                new CompletableFuture<>());
+    /** The directory then holds a cluster, as after a start that was stopped at once. */
+    public static RunningCluster cluster(DataDirectory directory, ClusterSpec spec) {
+        RunningCluster cluster =
+                unfinished(
+                        directory,
+                        new StartPlan(spec, StartPlan.Tools.NONE),
+                        StartProgress.silent());
+        directory.finishStart(false);
+        return cluster;
+    }
+
+    static RunningCluster unfinished(
+            DataDirectory directory, StartPlan plan, StartProgress progress) {
+        return new ClusterSetup(directory, plan, progress, new CompletableFuture<>()).prepare();
     }
 }

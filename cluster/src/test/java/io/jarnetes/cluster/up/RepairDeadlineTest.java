@@ -3,8 +3,11 @@ package io.jarnetes.cluster.up;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.cluster.directory.RepairFile;
+import io.jarnetes.cluster.directory.DirectoryLock;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,13 +28,15 @@ class RepairDeadlineTest {
     }
 
     @Test
-    void aCommandOnTheDirectoryGivesTenMinutes(@TempDir Path dir) {
-        RepairFile file = new RepairFile(dir);
-        assertThat(file.write(false)).isTrue();
-        RepairDeadline deadline = new RepairDeadline(file.touched());
-        file.touch();
-        assertThat(deadline.isOver(ofSeconds(60), file.touched(), () -> false)).isFalse();
-        assertThat(deadline.isOver(ofSeconds(599), file.touched(), () -> false)).isFalse();
-        assertThat(deadline.isOver(ofSeconds(1), file.touched(), () -> false)).isTrue();
+    void aCommandOnTheDirectoryGivesTenMinutes(@TempDir Path dir) throws IOException {
+        Files.setLastModifiedTime(
+                Files.createFile(dir.resolve(DirectoryLock.FILE)), FileTime.fromMillis(0));
+        RepairDeadline deadline = new RepairDeadline(DirectoryLock.touched(dir));
+        DirectoryLock.touch(dir);
+        assertThat(deadline.isOver(ofSeconds(60), DirectoryLock.touched(dir), () -> false))
+                .isFalse();
+        assertThat(deadline.isOver(ofSeconds(599), DirectoryLock.touched(dir), () -> false))
+                .isFalse();
+        assertThat(deadline.isOver(ofSeconds(1), DirectoryLock.touched(dir), () -> false)).isTrue();
     }
 }

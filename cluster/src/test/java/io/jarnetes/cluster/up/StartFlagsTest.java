@@ -2,33 +2,31 @@ package io.jarnetes.cluster.up;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.cluster.directory.Remembered;
-import io.jarnetes.launcher.ComponentOptions;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.WorkerOptions;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.spec.ComponentOptions;
+import io.jarnetes.cluster.spec.ConsoleOptions;
+import io.jarnetes.cluster.spec.Host;
+import io.jarnetes.cluster.spec.WorkerOptions;
+import io.jarnetes.cluster.state.ProcessId;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 class StartFlagsTest {
 
-    private static final UpOptions USUAL = UpOptions.usual(Path.of("data"));
+    private static final ClusterSpec USUAL = ClusterSpec.usual(Path.of("data"));
+    private static final ComponentOptions UNCHECKED = new ComponentOptions(false, Map.of(), false);
 
-    private static String after(UpOptions last, UpOptions now) {
-        return StartFlags.difference(
-                        StartFlags.of(last, List.of(), List.of()),
-                        StartFlags.of(now, List.of(), List.of()))
-                .orElse("");
+    private static String after(ClusterSpec last, ClusterSpec now) {
+        return StartFlags.difference(last, now).orElse("");
     }
 
-    private static UpOptions etcd(String... args) {
-        return USUAL.withComponents(new ComponentOptions(false, Map.of("etcd", List.of(args))));
+    private static ClusterSpec etcd(String... args) {
+        return USUAL.withComponents(
+                new ComponentOptions(false, Map.of("etcd", List.of(args)), true));
     }
 
     @Test
@@ -38,52 +36,41 @@ class StartFlagsTest {
         assertThat(after(etcd("log-level=debug", "discovery-password=hunter2"), USUAL))
                 .contains("runs without ", "--etcd-arg=log-level=debug", "discovery-password")
                 .doesNotContain("hunter2");
-        assertThat(after(UpOptions.ephemeral(Path.of("data")), USUAL))
+        assertThat(after(ClusterSpec.ephemeral(Path.of("data")), USUAL))
                 .contains("--ephemeral-ports", "--apiserver-port=6443");
-        assertThat(after(USUAL, USUAL.withCheckedPods(false))).contains("--check-pods=false");
-        assertThat(StartFlags.of(USUAL, List.of("app"), List.of()))
+        assertThat(after(USUAL, USUAL.withComponents(UNCHECKED))).contains("--check-pods=false");
+        assertThat(after(USUAL, USUAL.with(draft -> draft.missingImages = List.of("app"))))
                 .contains("--missing-images=app");
-        Extension tool =
-                new Extension() {
-                    @Override
-                    public List<String> flags() {
-                        return List.of("--console=off");
-                    }
-                };
-        assertThat(StartFlags.of(USUAL, List.of(), List.of(tool))).contains("--console=off");
+        ConsoleOptions console = new ConsoleOptions(ConsoleOptions.Mode.READ_ONLY, 1, true);
+        assertThat(after(USUAL, USUAL.with(draft -> draft.console = console)))
+                .endsWith("with --console=read-only --console-port=1");
     }
 
     @Test
-    void aRepeatedStartKeepsItsFlagsInAnyFolder() {
+    void aRepeatedStartKeepsItsFlags() {
         assertThat(repeated(etcd("log-level=debug", "--cert-file=my.crt")))
                 .containsExactly(
-                        "--nodes=2",
-                        "--etcd-arg=log-level=debug",
-                        "--etcd-arg=cert-file=" + Path.of("my.crt").toAbsolutePath());
-        assertThat(repeated(UpOptions.ephemeral(Path.of("data")).withCheckedPods(false)))
+                        "--nodes=2", "--etcd-arg=log-level=debug", "--etcd-arg=cert-file=my.crt");
+        assertThat(repeated(ClusterSpec.ephemeral(Path.of("data")).withComponents(UNCHECKED)))
                 .contains("--ephemeral-ports", "--check-pods=false");
         assertThat(repeated(etcd("discovery-password=hunter2"))).isEmpty();
+        assertThat(
+                        StartFlags.toRepeat(
+                                USUAL.with(draft -> draft.host = Host.SERVICE),
+                                ProcessId.current()))
+                .isEmpty();
     }
 
-    private static List<String> repeated(UpOptions options) {
-        return StartFlags.toRepeat(options, StartFlags.of(options, List.of(), List.of()));
+    private static List<String> repeated(ClusterSpec options) {
+        return StartFlags.toRepeat(
+                options.with(draft -> draft.host = Host.DETACHED),
+                new ProcessId(2, ProcessId.current().namespace()));
     }
 
     @Test
     void anotherSpellingAndANewMemberAreNoDifference() {
         assertThat(after(etcd("a=1", "--b=2"), etcd("b=2", "a=1"))).isEmpty();
         assertThat(after(USUAL, USUAL.withMembers(5))).isEmpty();
-    }
-
-    @Test
-    void theDirectoryOfAnOlderReleaseIsComparedWithoutItsPorts(@TempDir Path dir)
-            throws IOException {
-        List<String> flags = StartFlags.of(USUAL, List.of(), List.of());
-        assertThat(StartFlags.difference(Remembered.read(dir), USUAL, flags)).isEmpty();
-        Files.writeString(dir.resolve("jarnetes.properties"), "v=4\napiserver-port=40000\n");
-        assertThat(StartFlags.difference(Remembered.read(dir), USUAL, flags).orElse(""))
-                .contains("--v=4")
-                .doesNotContain("port");
     }
 
     @Test
@@ -99,12 +86,16 @@ class StartFlagsTest {
                                   {"metadata": {"name": "worker-1"}},
                                   {"metadata": {"name": "worker-2"}}]}
                                 """);
-        assertThat(SpareNodes.notice(USUAL, list)).isEmpty();
-        assertThat(SpareNodes.notice(USUAL.withNodes(1), list).orElse(""))
+        assertThat(SpareNodes.notice(USUAL, _ -> true, list)).isEmpty();
+        assertThat(SpareNodes.notice(USUAL, name -> !name.startsWith("worker"), list).orElse(""))
+                .startsWith("Warning: nothing runs")
+                .endsWith("delete node worker-1 worker-2");
+        assertThat(SpareNodes.notice(USUAL.withNodes(1), _ -> true, list).orElse(""))
                 .endsWith("delete node node-1");
         assertThat(
                         SpareNodes.notice(
                                         USUAL.withWorkers(WorkerOptions.inDocker(1).at("10.1.1.1")),
+                                        _ -> true,
                                         list)
                                 .orElse(""))
                 .endsWith("delete node worker-2");

@@ -2,6 +2,7 @@ package io.jarnetes.cluster.up;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.cluster.spec.ClusterSpec;
 import io.jarnetes.cluster.text.CommandName;
 import io.jarnetes.cluster.text.ShellSyntax;
 import io.jarnetes.os.UserShell;
@@ -69,7 +70,11 @@ class StartLogTest {
 
     private static String ready(String dir, boolean bold, UserShell shell) {
         return ReadyText.of(
-                Path.of(dir), "", false, bold, new ShellSyntax(shell), new CommandName("j"));
+                ClusterSpec.usual(Path.of(dir)),
+                "",
+                bold,
+                new ShellSyntax(shell),
+                new CommandName("j"));
     }
 
     @Test

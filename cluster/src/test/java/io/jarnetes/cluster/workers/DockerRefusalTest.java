@@ -3,9 +3,9 @@ package io.jarnetes.cluster.workers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.launcher.Progress;
-import io.jarnetes.launcher.WorkerOptions;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.spec.WorkerOptions;
+import io.jarnetes.cluster.text.StartProgress;
+import io.jarnetes.cluster.text.UserException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ class DockerRefusalTest {
         return new DockerWorkers(docker, dir)
                 .prepare(
                         WorkerOptions.inDocker(number),
-                        Progress.silent(),
+                        StartProgress.silent(),
                         new CompletableFuture<>());
     }
 
@@ -50,7 +50,7 @@ class DockerRefusalTest {
 
     private String prebuilt(String cases) throws IOException {
         return WorkerImage.provide(
-                docker(cases), "us/j:1", dir, Progress.silent(), new CompletableFuture<>());
+                docker(cases), "us/j:1", dir, StartProgress.silent(), new CompletableFuture<>());
     }
 
     @Test

@@ -3,11 +3,11 @@ package io.jarnetes.cluster.workers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.cluster.network.Hosts;
+import io.jarnetes.cluster.spec.Worker;
+import io.jarnetes.cluster.text.Hosts;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.objects.access.CertificateSigningRequest;
-import io.jarnetes.launcher.workers.Worker;
 import io.jarnetes.pki.Algorithm;
 import io.jarnetes.text.pem.Pem;
 import java.nio.charset.StandardCharsets;

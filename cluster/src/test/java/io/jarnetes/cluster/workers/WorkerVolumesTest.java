@@ -3,9 +3,9 @@ package io.jarnetes.cluster.workers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.launcher.Progress;
-import io.jarnetes.launcher.WorkerOptions;
-import io.jarnetes.launcher.workers.Worker;
+import io.jarnetes.cluster.spec.Worker;
+import io.jarnetes.cluster.spec.WorkerOptions;
+import io.jarnetes.cluster.text.StartProgress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,7 +58,7 @@ class WorkerVolumesTest {
         worker =
                 workers.prepare(
                                 WorkerOptions.inDocker(1),
-                                Progress.silent(),
+                                StartProgress.silent(),
                                 new CompletableFuture<>())
                         .inContainers()
                         .getFirst();
@@ -82,10 +82,10 @@ class WorkerVolumesTest {
         String first = volumeOf(data);
         Path moved = Files.move(data, dir.resolve("moved"));
 
-        start(data).discard(Progress.silent());
+        start(data).discard(StartProgress.silent());
         assertThat(volumes()).containsExactly(first);
 
-        start(moved).discard(Progress.silent());
+        start(moved).discard(StartProgress.silent());
         assertThat(volumeOf(moved)).isEqualTo(first);
         assertThat(volumes()).containsExactly(first);
     }
@@ -100,7 +100,7 @@ class WorkerVolumesTest {
 
         start(data);
         Path moved = Files.move(data, dir.resolve("moved"));
-        start(data).discard(Progress.silent());
+        start(data).discard(StartProgress.silent());
         start(moved);
 
         assertThat(volumes()).containsExactly(old + "-worker-1").containsExactly(volumeOf(moved));

@@ -2,10 +2,12 @@ package io.jarnetes.launcher.cli;
 
 import io.jarnetes.base.Program;
 import io.jarnetes.base.output.Suggestion;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.text.UserException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -50,6 +52,17 @@ public record CommandLine(String program, List<String> args) {
         return program.matches("up|etcd|node|kube-.*")
                 && args.stream()
                         .noneMatch(word -> word.matches("--?(h|help|version|print-commands)"));
+    }
+
+    /**
+     * How long the program may take to clean up after Ctrl-C. Empty for servers and for programs
+     * that run others, because they stop in order, and limit that themselves.
+     */
+    public Optional<Duration> graceAfterSignal() {
+        if (program.matches("up|etcd|etcdctl|node|kube-.*|worker-support|open|challenge")) {
+            return Optional.empty();
+        }
+        return Optional.of(program.equals("status") ? Duration.ZERO : Duration.ofSeconds(2));
     }
 
     /**

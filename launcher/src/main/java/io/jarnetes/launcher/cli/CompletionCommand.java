@@ -3,9 +3,9 @@ package io.jarnetes.launcher.cli;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flags;
 import io.jarnetes.cluster.text.CommandName;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.etcd.ctl.command.Command;
 import io.jarnetes.etcd.ctl.command.Completion;
-import io.jarnetes.launcher.text.UserException;
 import java.util.List;
 
 /**

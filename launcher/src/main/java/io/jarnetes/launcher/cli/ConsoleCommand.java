@@ -8,7 +8,9 @@ import io.jarnetes.base.output.Sentence;
 import io.jarnetes.base.output.Terminal;
 import io.jarnetes.challenges.running.ChallengeView;
 import io.jarnetes.cluster.components.EtcdAccess;
+import io.jarnetes.cluster.spec.ClusterSpec;
 import io.jarnetes.cluster.text.CommandName;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.console.ClusterViews;
 import io.jarnetes.console.Console;
 import io.jarnetes.console.ConsoleConfig;
@@ -19,8 +21,6 @@ import io.jarnetes.console.http.Feature;
 import io.jarnetes.etcd.ctl.client.ClientConfig;
 import io.jarnetes.inspect.backup.Backup;
 import io.jarnetes.inspect.writes.Requests;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -139,7 +139,7 @@ public final class ConsoleCommand extends OwnCommand {
     private ConsoleConfig config(Invocation invocation) {
         try {
             return new ConsoleConfig(
-                    new InetSocketAddress(UpOptions.LOOPBACK, port.get()),
+                    new InetSocketAddress(ClusterSpec.LOOPBACK, port.get()),
                     tokenFile.changed()
                             ? TokenFile.readOrCreate(Path.of(tokenFile.get()))
                             : Console.newToken(),

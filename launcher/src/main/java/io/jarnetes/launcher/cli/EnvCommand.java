@@ -4,16 +4,13 @@ import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.challenges.files.ChallengePolicy;
 import io.jarnetes.challenges.files.CurrentChallenge;
-import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.DirectoryLock;
+import io.jarnetes.cluster.directory.StateFile;
 import io.jarnetes.cluster.text.ShellSyntax;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.cluster.up.EnvFile;
-import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Platform;
 import io.jarnetes.os.UserShell;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -116,23 +113,9 @@ public final class EnvCommand extends OwnCommand {
     }
 
     private Optional<String> variables(Path dir) {
-        Optional<String> early =
-                allowUnready.get() && DirectoryLock.isHeld(dir)
-                        ? read(DataDirectory.unreadyEnvFile(dir))
-                        : Optional.empty();
-        return early.isEmpty() && DirectoryLock.isReady(dir)
-                ? read(DataDirectory.envFile(dir))
-                : early;
-    }
-
-    private static Optional<String> read(Path file) {
-        try {
-            return Optional.of(Files.readString(file));
-        } catch (NoSuchFileException e) {
-            // The file is deleted when the control plane begins to stop.
-            return Optional.empty();
-        } catch (IOException e) {
-            throw UserException.because("the variables can't be read", e);
-        }
+        return StateFile.live(dir)
+                .filter(state ->
+                        allowUnready.get() ? state.access().isOpen() : state.phase().wasReady())
+                .map(state -> state.access().variables());
     }
 }

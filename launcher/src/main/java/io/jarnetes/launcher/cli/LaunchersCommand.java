@@ -1,8 +1,8 @@
 package io.jarnetes.launcher.cli;
 
 import io.jarnetes.base.Invocation;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.launcher.install.Installation;
-import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Platform;
 import io.jarnetes.os.UserShell;
 import java.io.File;

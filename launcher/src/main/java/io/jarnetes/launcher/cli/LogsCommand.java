@@ -6,7 +6,7 @@ import io.jarnetes.base.output.Suggestion;
 import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.LogFile;
 import io.jarnetes.cluster.directory.Logs;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.text.UserException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -5,11 +5,10 @@ import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.probe.MemberAction;
 import io.jarnetes.challenges.files.ChallengePolicy;
 import io.jarnetes.cluster.components.CommandLines;
-import io.jarnetes.cluster.components.ControlClient;
-import io.jarnetes.cluster.components.ControlPort;
-import io.jarnetes.cluster.components.MemberFaults;
-import io.jarnetes.cluster.directory.Remembered;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.control.ControlClient;
+import io.jarnetes.cluster.control.Request;
+import io.jarnetes.cluster.state.Fault;
+import io.jarnetes.cluster.text.UserException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -35,7 +34,9 @@ public final class MemberCommand extends OwnCommand {
               cut, connect     lets nothing pass between it and the other members
               slow, unslow     delays its traffic with the other members by %d ms each way
             """
-                    .formatted(MemberFaults.DELAY.toMillis());
+                    .formatted(Fault.DELAY_MILLIS);
+
+    private static final String RESTART = "restart";
 
     private final Flag<String> dataDir = flags.dataDir("The directory given to `up`.");
 
@@ -47,7 +48,7 @@ public final class MemberCommand extends OwnCommand {
     public List<String> words() {
         return Stream.concat(
                         Stream.of(MemberAction.values()).map(MemberAction::word),
-                        Stream.of(ControlPort.RESTART))
+                        Stream.of(RESTART))
                 .toList();
     }
 
@@ -66,15 +67,18 @@ public final class MemberCommand extends OwnCommand {
                         .skip(1)
                         .map(word -> word.matches("[0-9]+") ? "etcd-" + word : word)
                         .toList();
-        if (members.isEmpty()
-                && !List.of(MemberAction.MEND.word(), ControlPort.RESTART).contains(action)) {
+        if (members.isEmpty() && !List.of(MemberAction.MEND.word(), RESTART).contains(action)) {
             throw new UserException(
                     "name a member, as in `jarnetes member %s etcd-2`".formatted(action));
         }
         Path dir = OwnFlags.directory(dataDir);
         ControlClient up = ControlClient.of(dir, ChallengePolicy.orUsual(dir), invocation, name());
         List<CommandLines.Member> before = etcdMembers(dir);
-        up.send(action, members).lines().forEach(invocation.out()::println);
+        Request request =
+                MemberAction.of(action)
+                        .<Request>map(known -> new Request.Act(known, members))
+                        .orElse(new Request.Restart(members));
+        up.send(request).lines().forEach(invocation.out()::println);
         for (CommandLines.Member member : etcdMembers(dir)) {
             if (members.contains(member.name()) && !before.contains(member)) {
                 invocation
@@ -88,6 +92,6 @@ public final class MemberCommand extends OwnCommand {
     }
 
     private static List<CommandLines.Member> etcdMembers(Path dir) {
-        return CommandLines.ofLastStart(dir, Remembered.read(dir)).members();
+        return CommandLines.ofLastStart(dir).members();
     }
 }

@@ -7,8 +7,10 @@ import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.log.KlogLog;
 import io.jarnetes.cluster.components.EtcdAccess;
 import io.jarnetes.cluster.directory.TemporaryFolder;
+import io.jarnetes.cluster.spec.ClusterSpec;
 import io.jarnetes.cluster.text.CommandName;
 import io.jarnetes.cluster.text.ShellSyntax;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.console.Console;
 import io.jarnetes.console.ConsoleConfig;
 import io.jarnetes.console.Source;
@@ -21,8 +23,6 @@ import io.jarnetes.inspect.backup.Steps;
 import io.jarnetes.inspect.open.BackupKeys;
 import io.jarnetes.inspect.open.CopiedKeys;
 import io.jarnetes.inspect.open.LocalApi;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Platform;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -195,7 +195,7 @@ public final class OpenCommand extends OwnCommand {
         private void stay(Shown shown, Path kubeconfig) throws IOException {
             ConsoleConfig config =
                     new ConsoleConfig(
-                            new InetSocketAddress(UpOptions.LOOPBACK, 0),
+                            new InetSocketAddress(ClusterSpec.LOOPBACK, 0),
                             Console.newToken(),
                             false,
                             CommandName.of(invocation.env()).text(),

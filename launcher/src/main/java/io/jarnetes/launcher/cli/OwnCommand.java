@@ -5,7 +5,7 @@ import io.jarnetes.base.Program;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.challenges.files.CurrentChallenge;
 import io.jarnetes.cluster.text.CommandName;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.text.UserException;
 import java.util.List;
 
 /**

@@ -6,9 +6,9 @@ import io.jarnetes.base.flags.Flags;
 import io.jarnetes.base.output.Suggestion;
 import io.jarnetes.challenges.files.CurrentChallenge;
 import io.jarnetes.cluster.directory.DataDirectory;
-import io.jarnetes.cluster.directory.RepairFile;
+import io.jarnetes.cluster.directory.DirectoryLock;
 import io.jarnetes.cluster.text.TextEncoding;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.text.flags.FlagException;
 import io.jarnetes.text.flags.FlagSyntax;
 import java.nio.file.InvalidPathException;
@@ -116,7 +116,7 @@ public final class OwnFlags {
     void announceUse() {
         try {
             if (dataDir != null) {
-                new RepairFile(directory(dataDir)).touch();
+                DirectoryLock.touch(directory(dataDir));
             }
         } catch (UserException e) {
             // A command that needs the directory reports a wrong path itself.

@@ -5,15 +5,16 @@ import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.output.Columns;
 import io.jarnetes.challenges.files.ChallengePolicy;
 import io.jarnetes.cluster.directory.DataDirectory;
+import io.jarnetes.cluster.directory.DirectoryLock;
 import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.cluster.directory.Swap;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.etcd.ctl.text.Humanize;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.inspect.backup.Backup;
 import io.jarnetes.inspect.snapshot.ClusterSnapshots;
 import io.jarnetes.inspect.snapshot.Settings;
 import io.jarnetes.inspect.snapshot.SnapshotFile;
-import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Platform;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -91,7 +92,8 @@ public final class SnapshotCommand extends OwnCommand {
 
     private static ClusterSnapshots cluster(Path dir, Invocation invocation) {
         Remembered remembered = Remembered.read(dir);
-        if (!remembered.exists()) {
+        // The next start would put aside what is restored into an unfinished cluster.
+        if (!(DirectoryLock.isHeld(dir) ? remembered : remembered.finished()).exists()) {
             throw new UserException(
                     dir
                             + " holds no cluster; name another with --data-dir, or start one from a snapshot with `jarnetes up --from FILE`");

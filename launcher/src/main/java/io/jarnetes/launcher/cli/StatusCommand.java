@@ -9,21 +9,19 @@ import io.jarnetes.challenges.running.GoalLines;
 import io.jarnetes.challenges.running.RunningChallenge;
 import io.jarnetes.challenges.running.Symptoms;
 import io.jarnetes.cluster.advice.Finding;
-import io.jarnetes.cluster.components.ControlClient;
-import io.jarnetes.cluster.directory.DataDirectory;
-import io.jarnetes.cluster.directory.DirectoryLock;
+import io.jarnetes.cluster.control.ControlClient;
 import io.jarnetes.cluster.directory.Policy;
 import io.jarnetes.cluster.directory.Prompt;
+import io.jarnetes.cluster.directory.StateFile;
 import io.jarnetes.cluster.observe.ComponentHealth;
 import io.jarnetes.cluster.text.CommandName;
-import io.jarnetes.cluster.up.EndRecord;
+import io.jarnetes.cluster.text.UserException;
+import io.jarnetes.cluster.up.LastEnd;
 import io.jarnetes.inspect.snapshot.DataSources;
 import io.jarnetes.kubemodel.Json;
-import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.status.Diagnosis;
 import io.jarnetes.status.StatusTable;
 import io.jarnetes.status.live.LiveFacts;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -60,10 +58,9 @@ public final class StatusCommand extends OwnCommand {
         }
         Path dir = OwnFlags.directory(dataDir);
         Policy policy = ChallengePolicy.orUsual(dir);
-        if (!DirectoryLock.isHeld(dir)) {
+        if (StateFile.live(dir).isEmpty()) {
             String end =
-                    new EndRecord(dir)
-                            .reason()
+                    LastEnd.reason(dir)
                             .filter(_ -> policy.explains())
                             .map(why -> "\nthe last `up` ended with: " + why)
                             .orElse("");
@@ -92,14 +89,14 @@ public final class StatusCommand extends OwnCommand {
     private List<Finding> findings(
             Path dir, Policy policy, Diagnosis diagnosis, Invocation invocation) {
         if (!ChallengeFiles.isChallenge(dir)
-                || !Files.exists(DataDirectory.envFile(dir))
+                || !StateFile.read(dir).phase().wasReady()
                 || !diagnosis.table().healthy()) {
             return Symptoms.orFindings(dir, diagnosis);
         }
         List<String> unmet =
                 GoalLines.read(
                                 ControlClient.of(dir, policy, invocation, name())
-                                        .ask(RunningChallenge.CHECK))
+                                        .send(RunningChallenge.CHECK))
                         .stream()
                         .filter(goal -> !goal.met())
                         .map(goal -> "goal not met: " + goal.text().english())

@@ -39,7 +39,7 @@ public final class StopCommand extends OwnCommand {
             }
             return 0;
         }
-        UpProcess.stop(dir, ChallengePolicy.orUsual(dir));
+        UpProcess.stop(dir, ChallengePolicy.orUsual(dir), invocation.stop());
         invocation.out().println("stopped the control plane on " + dir);
         return 0;
     }

@@ -1,6 +1,5 @@
 package io.jarnetes.launcher.cli;
 
-import io.jarnetes.base.Failure;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.ServiceManager;
 import io.jarnetes.base.flags.Flag;
@@ -10,41 +9,37 @@ import io.jarnetes.challenges.files.ChallengePolicy;
 import io.jarnetes.challenges.running.ChallengeOptions;
 import io.jarnetes.cluster.directory.CreatedFiles;
 import io.jarnetes.cluster.directory.DirectoryLock;
-import io.jarnetes.cluster.directory.LabContainer;
-import io.jarnetes.cluster.directory.Policy;
 import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.cluster.manifests.Manifests;
 import io.jarnetes.cluster.members.OneCluster;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.spec.Host;
 import io.jarnetes.cluster.text.CommandName;
 import io.jarnetes.cluster.text.ShellSyntax;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.cluster.up.ClusterSetup;
 import io.jarnetes.cluster.up.Detached;
-import io.jarnetes.cluster.up.EndRecord;
 import io.jarnetes.cluster.up.PrintedCommands;
 import io.jarnetes.cluster.up.ReadyText;
-import io.jarnetes.cluster.up.RepairWait;
 import io.jarnetes.cluster.up.RunningCluster;
 import io.jarnetes.cluster.up.Stall;
 import io.jarnetes.cluster.up.StartLog;
-import io.jarnetes.cluster.up.StartOutcome;
 import io.jarnetes.cluster.up.StartPlan;
 import io.jarnetes.cluster.workers.DockerWorkers;
 import io.jarnetes.cluster.workers.WorkerRules;
 import io.jarnetes.inspect.backup.Backup;
 import io.jarnetes.inspect.snapshot.SavedCluster;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.kubemodel.simulated.WorkerAdvice;
 import io.jarnetes.os.Platform;
 import io.jarnetes.testhost.Owner;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** {@code jarnetes up}: runs everything in one process. */
@@ -63,12 +58,7 @@ public final class UpCommand extends OwnCommand {
 
     private final Flag<String> dataDir = flags.dataDir("Directory for all data, keys and logs.");
     private final UpFlags optionFlags = new UpFlags(flags);
-    private final Flag<Boolean> staticPods =
-            flags.bool(
-                    "static-pods",
-                    false,
-                    "Show the components as Pods in kube-system, and configure them by the files in manifests/, as with kubeadm. The data directory remembers this.");
-    private final ConsoleFlags consoleFlags = new ConsoleFlags(flags);
+
     private final Flag<Boolean> printCommands =
             flags.bool(
                     "print-commands",
@@ -109,46 +99,17 @@ public final class UpCommand extends OwnCommand {
         notTogether(detach, printCommands);
         notTogether(from, printCommands);
         Path dir = OwnFlags.directory(dataDir);
-        try {
-            return run(dir, invocation);
-        } catch (IOException | RuntimeException e) {
-            StartOutcome.report(dir, StartOutcome.State.FAILING, Failure.of(e).kind());
-            throw e;
-        }
-    }
-
-    private int run(Path dir, Invocation invocation) throws IOException {
-        Remembered remembered = Remembered.read(dir);
-        checkStaticPods(dir);
-        Policy policy = ChallengePolicy.orUsual(dir);
-        boolean inLab = LabContainer.isIndicatedBy(invocation.env());
-        UpConsole console =
-                consoleFlags.console(
-                        temporary.get(), optionFlags.ephemeral(), inLab, invocation.env());
+        Host host = host(invocation);
+        Remembered found = Remembered.read(dir);
+        Remembered remembered = found.finished();
         if (printCommands.get()) {
-            // For a running control plane, prints the commands that match how it was started.
-            boolean runs = DirectoryLock.isHeld(dir);
-            UpOptions options =
-                    optionFlags.options(
-                            dir, runs ? remembered.lastStart() : usual(remembered, dir), runs);
-            List<String> images =
-                    optionFlags.missingImages(runs ? remembered.missingImages() : List.of());
-            PrintedCommands printed =
-                    PrintedCommands.of(
-                            options,
-                            images,
-                            policy,
-                            inLab,
-                            remembered,
-                            CommandName.of(invocation.env()));
-            printed.commands().forEach(invocation.out()::println);
-            invocation.out().flush();
-            printed.notes().forEach(invocation.err()::println);
-            return 0;
+            return printCommands(dir, found, host, invocation);
         }
-        UpOptions options = optionFlags.options(dir, usual(remembered, dir), false);
+        ClusterSpec spec = optionFlags.spec(remembered.usual(), host, false);
+        boolean hasData =
+                found.unfinished().isEmpty() && !from.get().isEmpty() && OneCluster.hasData(dir);
         // This comes before --detach, which may stop an earlier process.
-        if (!from.get().isEmpty() && !inLab && OneCluster.hasData(dir)) {
+        if (hasData && host != Host.LAB) {
             throw new UserException(
                     "--from starts a new cluster, and %s holds one already; choose another --data-dir, leave the flag out, or replace its data with `jarnetes snapshot restore FILE`"
                             .formatted(dir));
@@ -156,54 +117,89 @@ public final class UpCommand extends OwnCommand {
         if (Detached.isThisProcess()) {
             Platform.current().leaveTerminal();
         } else if (detach.get()) {
-            int status =
-                    new Detached(dir, policy, invocation)
-                            .start(
-                                    from.changed() && Backup.isStream(Path.of(from.get()))
-                                            ? () -> Backup.stream(Path.of(from.get()))
-                                            : null);
-            if (status == 0) {
-                printNextSteps(options, true, invocation);
-            }
-            return status;
+            return detach(dir, invocation);
         }
         if (ChallengeFiles.isChallenge(dir)) {
-            options = ChallengeOptions.prepare(options, flags.all());
+            spec = ChallengeOptions.prepare(spec, flags.all());
         }
         if (temporary.get() && remembered.exists()) {
             throw new UserException(
                     "--temporary removes the data directory at the end, and %s holds a control plane already; name a new one with --data-dir"
                             .formatted(dir));
         }
-        try (SavedCluster saved = saved(dir, remembered, inLab, invocation)) {
+        if (hasData) {
+            // A container's command is the same at every start.
+            invocation
+                    .out()
+                    .println(
+                            "--from is only for a new cluster, so this one goes on as it was; `docker compose down --volumes` starts it over");
+        }
+        try (SavedCluster saved = hasData ? null : saved(found, invocation)) {
             if (saved != null) {
-                options = optionFlags.options(dir, saved.over(usual(remembered, dir)), false);
+                spec = optionFlags.spec(saved.over(remembered.usual()), host, false);
             }
-            return temporary.get()
-                    ? upTemporary(options, inLab, saved, console, invocation)
-                    : up(options, inLab, saved, console, invocation, null);
+            if (temporary.get()) {
+                upTemporary(spec.with(draft -> draft.temporary = true), saved, invocation);
+            } else {
+                up(spec, saved, invocation, null);
+            }
+            return 0;
         }
     }
 
-    private void checkStaticPods(Path dir) {
-        if (!staticPods.changed() || staticPods.get() == Manifests.of(dir).isPresent()) {
-            return;
+    private Host host(Invocation invocation) {
+        if (temporary.get()) {
+            return Host.PROGRAM;
         }
-        if (!staticPods.get()) {
-            throw new UserException(
-                    "--static-pods can't be switched off, because the manifests may name other data and keys; copy the cluster with `jarnetes snapshot save` and `jarnetes up --from`");
-        }
-        if (printCommands.get()) {
+        return detach.get() || Detached.isThisProcess()
+                ? Host.DETACHED
+                : Host.of(invocation.env(), Terminal.isInteractive(invocation));
+    }
+
+    /** For a running control plane, prints the commands that match how it was started. */
+    private int printCommands(Path dir, Remembered found, Host host, Invocation invocation) {
+        boolean runs = DirectoryLock.isHeld(dir);
+        Remembered remembered = runs ? found : found.finished();
+        ClusterSpec spec =
+                runs
+                        ? optionFlags.spec(remembered.lastStart(), host, true)
+                        : remembered.withKeptArgs(
+                                optionFlags.spec(remembered.usual(), host, false));
+        if (spec.staticPods() && Manifests.of(dir).isEmpty()) {
             throw new UserException(
                     "--print-commands: only a start writes the manifests; run `jarnetes up --static-pods` once, then print the commands");
         }
+        PrintedCommands printed =
+                PrintedCommands.of(
+                        spec,
+                        ChallengePolicy.orUsual(dir),
+                        remembered,
+                        CommandName.of(invocation.env()));
+        printed.commands().forEach(invocation.out()::println);
+        invocation.out().flush();
+        printed.notes().forEach(invocation.err()::println);
+        return 0;
     }
 
-    /** Null unless a new cluster is to begin as a saved one. */
-    private @Nullable SavedCluster saved(
-            Path dir, Remembered remembered, boolean inLab, Invocation invocation) {
+    private int detach(Path dir, Invocation invocation) throws IOException {
+        boolean piped = from.changed() && Backup.isStream(Path.of(from.get()));
+        int status =
+                new Detached(dir, ChallengePolicy.orUsual(dir), invocation)
+                        .start(piped ? () -> Backup.stream(Path.of(from.get())) : null);
+        if (status == 0) {
+            printNextSteps(Remembered.read(dir).lastStart(), invocation);
+        }
+        return status;
+    }
+
+    /** Null unless a new cluster is to begin as a saved one, as a killed first start may have. */
+    private @Nullable SavedCluster saved(Remembered found, Invocation invocation) {
         if (!from.changed()) {
-            return null;
+            return found.unfinished()
+                    .map(first -> Path.of(first.from()))
+                    .filter(source -> source.isAbsolute() && Files.exists(source))
+                    .map(source -> SavedCluster.open(source, invocation))
+                    .orElse(null);
         }
         if (from.get().isEmpty()) {
             throw new UserException("--from is empty: it must name a file");
@@ -212,61 +208,40 @@ public final class UpCommand extends OwnCommand {
             throw new UserException(
                     "--temporary ends when standard input does, so --from must name a file");
         }
-        if (!OneCluster.hasData(dir)) {
-            return SavedCluster.open(Path.of(from.get()), invocation);
-        }
-        // A container's command is the same at every start.
-        invocation
-                .out()
-                .println(
-                        "--from is only for a new cluster, so this one goes on as it was; `docker compose down --volumes` starts it over");
-        return null;
+        return SavedCluster.open(Path.of(from.get()), invocation);
     }
 
-    private int upTemporary(
-            UpOptions options,
-            boolean inLab,
-            @Nullable SavedCluster saved,
-            @Nullable UpConsole console,
-            Invocation invocation) {
-        CreatedFiles created = new CreatedFiles(options.dataDir());
+    private static void upTemporary(
+            ClusterSpec spec, @Nullable SavedCluster saved, Invocation invocation) {
+        CreatedFiles created = new CreatedFiles(spec.dataDir());
         Owner owner = new Owner(System.in, invocation.out(), invocation.stop());
         owner.watch();
-        int status = up(options.withTemporaryData(), inLab, saved, console, invocation, owner);
-        created.delete(options);
-        return status;
+        up(spec, saved, invocation, owner);
+        created.delete(spec);
     }
 
     /**
      * @param owner the owner of a temporary control plane; null for any other
      */
-    private int up(
-            UpOptions options,
-            boolean inLab,
+    private static void up(
+            ClusterSpec spec,
             @Nullable SavedCluster saved,
-            @Nullable UpConsole console,
             Invocation invocation,
             @Nullable Owner owner) {
         PrintStream out = invocation.out();
-        Platform.current().listenForStop(options.dataDir(), () -> invocation.stop().complete(null));
-        Path dir = options.dataDir();
-        StartPlan.Tools tools = UpTools.of(dir, console);
-        RepairWait repair = new RepairWait(dir, tools.diagnoser(), inLab, invocation);
-        Consumer<Stall> notReady =
-                causes -> repair.begin(causes.text(), notReadyText(dir, causes, inLab, invocation));
+        Path dir = spec.dataDir();
+        Platform.current().listenForStop(dir, () -> invocation.stop().complete(null));
+        WorkerAdvice workers =
+                WorkerRules.advice(dir, ChallengePolicy.orUsual(dir), invocation.env());
         StartPlan plan =
                 new StartPlan(
-                        options,
-                        optionFlags.missingImages(List.of()),
-                        tools,
-                        staticPods.get(),
-                        inLab,
-                        WorkerRules.advice(dir, tools.policy(), invocation.env()),
+                        spec,
+                        UpTools.of(spec, new UpConsole(spec, invocation.env()), workers),
                         saved,
-                        owner == null ? notReady : null);
+                        causes -> printStall(spec, causes, invocation),
+                        why -> halt(why, invocation));
         StartLog log = new StartLog(out, System::nanoTime, CommandName.of(invocation.env()));
-        try (repair;
-                RunningCluster cluster = ClusterSetup.start(plan, log, invocation.stop());
+        try (RunningCluster cluster = ClusterSetup.start(plan, log, invocation.stop());
                 owner) {
             if (!invocation.stop().isDone()) {
                 long started = ManagementFactory.getRuntimeMXBean().getStartTime();
@@ -274,52 +249,55 @@ public final class UpCommand extends OwnCommand {
                 out.printf(Locale.ROOT, "ready in %.2f s%n%n", seconds);
                 // A container's paths would be wrong on the host; the lab's guide prints the right
                 // ones.
-                if (!inLab && !Detached.isThisProcess()) {
-                    printNextSteps(options, false, invocation);
+                if (spec.host() != Host.LAB && spec.host() != Host.DETACHED) {
+                    printNextSteps(cluster.spec(), invocation);
                 }
                 out.flush();
-                StartOutcome.report(options.dataDir(), StartOutcome.State.READY);
+                cluster.announced();
                 notifyServiceManager(invocation);
                 if (owner != null) {
                     owner.serve(cluster);
-                } else {
-                    repair.ready(cluster);
                 }
                 CompletableFuture.anyOf(invocation.stop(), cluster.failed()).join();
             }
-            Optional<String> failure =
-                    invocation.stop().isDone()
-                            ? repair.failure()
-                            : Optional.of(cluster.failed().join());
-            if (failure.isPresent()) {
-                new EndRecord(dir).failed(failure.get());
-                throw new UserException(failure.get());
+            if (!invocation.stop().isDone()) {
+                throw new UserException(cluster.failed().join());
             }
             out.println("stopping");
         }
-        return 0;
     }
 
-    private static String notReadyText(
-            Path dir, Stall causes, boolean inLab, Invocation invocation) {
-        String console = ReadyText.consoleLine(dir, Terminal.isInteractive(invocation));
+    /** The next {@code up} may follow {@code rm -r} at once, and needs the ports. */
+    private static void halt(String why, Invocation invocation) {
+        boolean ownsProcess = invocation.err() == System.err;
+        if (ownsProcess) {
+            invocation.err().println("up: " + why);
+            Runtime.getRuntime().halt(1);
+        }
+    }
+
+    private static void printStall(ClusterSpec spec, Stall causes, Invocation invocation) {
+        String console = ReadyText.consoleLine(spec.dataDir(), Terminal.isInteractive(invocation));
         CommandName name = CommandName.of(invocation.env());
-        return ReadyText.notReady(dir, causes, console, inLab, ShellSyntax.current(), name);
+        invocation
+                .out()
+                .print(ReadyText.notReady(spec, causes, console, ShellSyntax.current(), name));
+        invocation.out().flush();
     }
 
-    private static void printNextSteps(UpOptions options, boolean detached, Invocation invocation) {
+    private static void printNextSteps(ClusterSpec spec, Invocation invocation) {
+        String console = ReadyText.consoleLine(spec.dataDir(), Terminal.isInteractive(invocation));
+        CommandName name = CommandName.of(invocation.env());
         invocation
                 .out()
                 .print(
                         ReadyText.of(
-                                options.dataDir(),
-                                ReadyText.consoleLine(
-                                        options.dataDir(), Terminal.isInteractive(invocation)),
-                                detached,
+                                spec,
+                                console,
                                 Terminal.highlights(invocation),
                                 ShellSyntax.current(),
-                                CommandName.of(invocation.env())));
-        invocation.out().print(DockerWorkers.readyText(options));
+                                name));
+        invocation.out().print(DockerWorkers.readyText(spec));
     }
 
     /**
@@ -332,16 +310,6 @@ public final class UpCommand extends OwnCommand {
         } catch (IOException e) {
             invocation.err().println("up: the service manager wasn't notified: " + e.getMessage());
         }
-    }
-
-    /** The defaults for flags that aren't given; the data directory determines the members. */
-    private static UpOptions usual(Remembered remembered, Path dir) {
-        UpOptions usual =
-                UpOptions.usual(dir)
-                        .withMembers(remembered.members())
-                        .withNodes(remembered.usualNodes())
-                        .withWorkers(remembered.workers());
-        return remembered.insecureEtcd() ? usual.withInsecureEtcd() : usual;
     }
 
     private static void notTogether(Flag<?> one, Flag<Boolean> other) {

@@ -7,16 +7,24 @@ import io.jarnetes.base.output.Sentence;
 import io.jarnetes.base.probe.Probe;
 import io.jarnetes.base.probe.Problem;
 import io.jarnetes.challenges.files.ChallengeContainer;
+import io.jarnetes.challenges.files.ChallengePolicy;
 import io.jarnetes.challenges.running.ChallengeView;
 import io.jarnetes.challenges.running.RunningChallenge;
-import io.jarnetes.cluster.components.ControlPort;
-import io.jarnetes.cluster.components.Controls;
+import io.jarnetes.challenges.running.Symptoms;
 import io.jarnetes.cluster.components.EtcdAccess;
-import io.jarnetes.cluster.components.MemberFaults;
+import io.jarnetes.cluster.control.ConsoleProbe;
+import io.jarnetes.cluster.control.Control;
 import io.jarnetes.cluster.directory.DataDirectory;
+import io.jarnetes.cluster.directory.DirectoryLock;
 import io.jarnetes.cluster.directory.Logs;
 import io.jarnetes.cluster.directory.PrivateFile;
+import io.jarnetes.cluster.directory.Prompt;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.spec.ConsoleOptions;
+import io.jarnetes.cluster.spec.Host;
 import io.jarnetes.cluster.text.CommandName;
+import io.jarnetes.cluster.text.StartProgress;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.cluster.up.Extension;
 import io.jarnetes.cluster.up.RunningCluster;
 import io.jarnetes.console.ClusterViews;
@@ -28,8 +36,9 @@ import io.jarnetes.console.StoreViews;
 import io.jarnetes.console.TokenFile;
 import io.jarnetes.console.http.Feature;
 import io.jarnetes.etcd.ctl.reader.ClusterReader;
-import io.jarnetes.launcher.Progress;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.inspect.snapshot.DataSources;
+import io.jarnetes.status.Diagnosis;
+import io.jarnetes.status.live.LiveFacts;
 import io.jarnetes.text.Shell;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -47,67 +56,37 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The console of {@code up}, and the port for the commands that its buttons show. */
+/** The console of {@code up}. */
 public final class UpConsole implements Extension {
 
     private static final String TOKEN_FILE = "console.token";
 
-    public enum Mode {
-        ON,
-        READ_ONLY,
-        OFF
-    }
-
-    /**
-     * @param insists whether the user has chosen the port, so that no other will do
-     */
-    public record Choice(Mode mode, int port, boolean insists) {}
-
-    private final Choice choice;
+    private final ConsoleOptions choice;
     private final boolean inLab;
     private final String program;
     private final String container;
     private final @Nullable ChallengeContainer published;
-    private final Function<Path, List<Problem>> diagnosis;
+    private final Map<String, String> env;
+    private final DataSources copies;
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private Consumer<List<String>> onEndpoints = _ -> {};
     private @Nullable RunningChallenge challenge;
 
-    /**
-     * @param diagnosis examines the cluster of a data directory
-     */
-    public UpConsole(
-            Choice choice,
-            boolean inLab,
-            Map<String, String> env,
-            Function<Path, List<Problem>> diagnosis) {
-        this.diagnosis = diagnosis;
-        this.choice = choice;
-        this.inLab = inLab;
+    UpConsole(ClusterSpec spec, Map<String, String> env) {
+        this.env = env;
+        copies = new DataSources(env);
+        choice = spec.console();
+        inLab = spec.host() == Host.LAB;
         program = inLab ? "jarnetes" : CommandName.of(env).text();
         container = env.getOrDefault("JARNETES_CONTAINER", "jarnetes");
         published = ChallengeContainer.of(env).orElse(null);
     }
 
     @Override
-    public List<String> flags() {
-        List<String> flags = new ArrayList<>();
-        if (choice.mode() != Mode.ON) {
-            flags.add(choice.mode() == Mode.OFF ? "--console=off" : "--console=read-only");
-        }
-        if (choice.insists()) {
-            flags.add("--console-port=" + choice.port());
-        }
-        return flags;
-    }
-
-    @Override
     public void started(RunningCluster cluster) {
-        open(cluster.dataDir(), cluster.parts().controls(), cluster.parts().progress());
-        cluster.allowUnready();
+        open(cluster.dataDir(), cluster.control(), cluster.progress());
     }
 
     /** Adds the view Challenge. Call it before {@link #open}. */
@@ -116,25 +95,20 @@ public final class UpConsole implements Extension {
     }
 
     /** A failure ends the start only if the user has asked for a port. */
-    void open(Path dir, Controls controls, Progress progress) {
+    void open(Path dir, Control control, StartProgress progress) {
         String caller = inLab ? "docker exec " + Shell.quoted(container) + " jarnetes" : program;
-        MemberFaults faults = new MemberFaults(controls, dir, new CommandName(caller));
+
         try {
             Path file = DataDirectory.consoleAddress(dir);
             Files.deleteIfExists(file);
-            Log log = openLog(dir);
-            opened.push(
-                    new ControlPort(
-                            faults,
-                            challenge == null ? Map.of() : challenge.commands(),
-                            host(),
-                            dir,
-                            log));
+
             // Since the last run, open tabs have sent their login to whoever had the port.
             Files.deleteIfExists(dir.resolve(TOKEN_FILE));
-            if (choice.mode() == Mode.OFF) {
+            if (choice.mode() == ConsoleOptions.Mode.OFF) {
                 return;
             }
+            Log log = openLog(dir);
+            Probe faults = new ConsoleProbe(control, Prompt.of(dir, new CommandName(caller)));
             Optional<Path> shared =
                     Optional.ofNullable(challenge).flatMap(RunningChallenge::sharedConsoleAddress);
             Console started =
@@ -173,7 +147,7 @@ public final class UpConsole implements Extension {
 
     /** {@code --ephemeral-ports} leaves the usual port to other clusters. */
     private boolean mayTake(LastAddress last) {
-        return choice.port() != 0 || last.port() != ConsoleFlags.USUAL_PORT;
+        return choice.port() != 0 || last.port() != ConsoleOptions.USUAL.port();
     }
 
     private Console listen(Path dir, Optional<LastAddress> last, Probe probe, Log log)
@@ -202,13 +176,14 @@ public final class UpConsole implements Extension {
     }
 
     /** Neither a published port nor the tools shell reaches a container's loopback. */
-    private String host() {
+    String listenAddress() {
         return inLab || published != null ? "0.0.0.0" : "127.0.0.1";
     }
 
     private ConsoleConfig config(int port, String token, Log log) {
-        InetSocketAddress address = new InetSocketAddress(host(), port);
-        return new ConsoleConfig(address, token, choice.mode() == Mode.READ_ONLY, program, log);
+        InetSocketAddress address = new InetSocketAddress(listenAddress(), port);
+        return new ConsoleConfig(
+                address, token, choice.mode() == ConsoleOptions.Mode.READ_ONLY, program, log);
     }
 
     private Console start(Path dir, ConsoleConfig config, Probe probe) throws IOException {
@@ -218,7 +193,7 @@ public final class UpConsole implements Extension {
     }
 
     @Override
-    public void close(Progress progress) {
+    public void close(StartProgress progress) {
         while (!opened.isEmpty()) {
             try {
                 opened.pop().close();
@@ -250,7 +225,7 @@ public final class UpConsole implements Extension {
                 };
         List<Feature> views = new ArrayList<>();
         views.add(cluster);
-        views.add(new Findings(() -> diagnosis.apply(dir), System::nanoTime));
+        views.add(new Findings(() -> findings(dir), System::nanoTime));
         String start = challenge == null ? "" : challenge.startCommand();
         views.add(
                 new StoreViews(
@@ -259,5 +234,18 @@ public final class UpConsole implements Extension {
             views.add(challenge.view());
         }
         return views;
+    }
+
+    /** The findings, with commands for the shell that the console's reader has. */
+    private List<Problem> findings(Path dir) {
+        // An open console counts as a repair in progress.
+        DirectoryLock.touch(dir);
+        Prompt prompt = inLab ? Prompt.ofToolsShell() : Prompt.of(dir, CommandName.of(env));
+        Diagnosis diagnosis =
+                LiveFacts.diagnose(dir, ChallengePolicy.orUsual(dir), prompt, false, copies);
+        return Symptoms.orFindings(dir, diagnosis).stream()
+                .map(each ->
+                        new Problem(each.cause(), each.effects(), prompt.lines(each.commands())))
+                .toList();
     }
 }

@@ -3,20 +3,22 @@ package io.jarnetes.launcher.cli;
 import static io.jarnetes.launcher.cli.OwnCommand.chosen;
 
 import io.jarnetes.base.flags.Flag;
+import io.jarnetes.cluster.manifests.Manifests;
 import io.jarnetes.cluster.network.BindAddress;
-import io.jarnetes.cluster.network.Hosts;
-import io.jarnetes.launcher.ComponentOptions;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.spec.ComponentOptions;
+import io.jarnetes.cluster.spec.Host;
+import io.jarnetes.cluster.text.Hosts;
+import io.jarnetes.cluster.text.UserException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The flags of {@code up} that become {@link UpOptions}. */
+/** The flags of {@code up} that become a {@link ClusterSpec}. */
 final class UpFlags {
 
-    private static final UpOptions DEFAULTS = UpOptions.usual(Path.of(UpOptions.DATA_DIR));
+    private static final ClusterSpec DEFAULTS = ClusterSpec.usual(Path.of(ClusterSpec.DATA_DIR));
     private static final List<String> MEDIA_TYPES =
             List.of(DEFAULTS.storageMediaType(), "application/vnd.kubernetes.protobuf");
 
@@ -36,14 +38,16 @@ final class UpFlags {
     private final Flag<Boolean> checkPods;
     private final Flag<List<String>> missingImages;
     private final Map<String, Flag<List<String>>> args = new HashMap<>();
+    private final Flag<Boolean> staticPods;
+    private final ConsoleFlags console;
 
     UpFlags(OwnFlags flags) {
         members =
                 flags.number(
                         "members",
-                        UpOptions.MEMBERS,
+                        ClusterSpec.MEMBERS,
                         1,
-                        UpOptions.MOST_MEMBERS,
+                        ClusterSpec.MOST_MEMBERS,
                         "Number of etcd members that a new cluster begins with.");
         nodes =
                 flags.number(
@@ -56,7 +60,7 @@ final class UpFlags {
         bindAddress =
                 flags.string(
                         "bind-address",
-                        UpOptions.LOOPBACK,
+                        ClusterSpec.LOOPBACK,
                         "Where the API server and etcd's client ports listen: an address of this"
                                 + " machine, or 0.0.0.0 for all of them.");
         sans =
@@ -112,28 +116,26 @@ final class UpFlags {
                         "Images that simulated nodes can't pull: NAME, NAME:TAG, or REGISTRY/ for all that need a pull secret for it.");
         for (String program : ComponentOptions.PROGRAMS) {
             String usage =
-                    "A flag for %s, as NAME=VALUE, which replaces ours; may be repeated."
+                    "A flag for %s, as NAME=VALUE, which replaces ours; may be repeated. Later starts keep these flags unless they get others; an empty one forgets them."
                             .formatted(program);
             args.put(program, flags.all().stringArray(program + "-arg", List.of(), usage));
         }
-    }
-
-    List<String> missingImages(List<String> before) {
-        return chosen(missingImages, before);
-    }
-
-    boolean ephemeral() {
-        return ephemeral.get();
+        staticPods =
+                flags.bool(
+                        "static-pods",
+                        false,
+                        "Show the components as Pods in kube-system, and configure them by the files in manifests/, as with kubeadm. The data directory remembers this.");
+        console = new ConsoleFlags(flags);
     }
 
     /**
-     * The options that result from the flags.
+     * The specification that results from the flags.
      *
      * @param before the options for flags that aren't given
      * @param running whether {@code before} belongs to a running control plane, whose ports are
      *     known
      */
-    UpOptions options(Path dir, UpOptions before, boolean running) {
+    ClusterSpec spec(ClusterSpec before, Host host, boolean running) {
         if (!MEDIA_TYPES.contains(mediaType.get())) {
             throw new UserException(
                     "--storage-media-type %s: must be %s"
@@ -141,35 +143,35 @@ final class UpFlags {
         }
         BindAddress.of(bindAddress.get());
         Hosts.checkSans(sans.get());
-        boolean free = ephemeral.get() && !running;
-        UpOptions usual =
-                before.withMembers(chosen(members, before.members()))
-                        .withWorkers(workers.options(before.workers()))
-                        .withComponents(components(before.components()));
-        return new UpOptions(
-                dir,
-                usual.members(),
-                chosen(nodes, usual.nodes()),
-                chosen(bindAddress, usual.bindAddress()),
-                chosen(apiserverPort, free ? 0 : usual.apiserverPort()),
-                ports(clientPorts, free, usual.etcdClientPorts()),
-                ports(peerPorts, free, usual.etcdPeerPorts()),
-                free ? 0 : usual.controllerManagerPort(),
-                free ? 0 : usual.schedulerPort(),
-                chosen(insecureEtcd, usual.insecureEtcd()),
-                chosen(mediaType, usual.storageMediaType()),
-                chosen(verbosity, usual.verbosity()),
-                usual.temporary(),
-                chosen(sans, usual.sans()),
-                usual.workers(),
-                usual.components());
+        if (staticPods.changed()
+                && !staticPods.get()
+                && Manifests.of(before.dataDir()).isPresent()) {
+            throw new UserException(
+                    "--static-pods can't be switched off, because the manifests may name other data and keys; copy the cluster with `jarnetes snapshot save` and `jarnetes up --from`");
+        }
+        return (ephemeral.get() && !running ? before.withFreePorts() : before)
+                .withMembers(chosen(members, before.members()))
+                .withWorkers(workers.options(before.workers()))
+                .withComponents(components(before.components()))
+                .with(draft -> {
+                    draft.host = host;
+                    draft.nodes = chosen(nodes, draft.nodes);
+                    draft.bindAddress = chosen(bindAddress, draft.bindAddress);
+                    draft.apiserverPort = chosen(apiserverPort, draft.apiserverPort);
+                    draft.etcdClientPorts = ports(clientPorts, draft.etcdClientPorts);
+                    draft.etcdPeerPorts = ports(peerPorts, draft.etcdPeerPorts);
+                    draft.insecureEtcd = chosen(insecureEtcd, draft.insecureEtcd);
+                    draft.storageMediaType = chosen(mediaType, draft.storageMediaType);
+                    draft.verbosity = chosen(verbosity, draft.verbosity);
+                    draft.sans = chosen(sans, draft.sans);
+                    draft.missingImages = chosen(missingImages, draft.missingImages);
+                    draft.staticPods = staticPods.get();
+                    draft.console = console.options(host == Host.PROGRAM, ephemeral.get());
+                });
     }
 
-    private static List<Integer> ports(Flag<List<String>> flag, boolean free, List<Integer> usual) {
-        if (flag.changed()) {
-            return OwnFlags.ports(flag);
-        }
-        return free ? List.of() : usual;
+    private static List<Integer> ports(Flag<List<String>> flag, List<Integer> usual) {
+        return flag.changed() ? OwnFlags.ports(flag) : usual;
     }
 
     private static List<String> words(List<Integer> ports) {
@@ -177,8 +179,12 @@ final class UpFlags {
     }
 
     private ComponentOptions components(ComponentOptions before) {
-        Map<String, List<String>> given = new HashMap<>();
-        args.forEach((program, flag) -> given.put(program, chosen(flag, before.args(program))));
+        Map<String, List<String>> given = new HashMap<>(before.args());
+        args.forEach((program, flag) -> {
+            if (flag.changed()) {
+                given.put(program, flag.get().stream().filter(word -> !word.isEmpty()).toList());
+            }
+        });
         return new ComponentOptions(
                 chosen(apiOnly, before.apiOnly()), given, chosen(checkPods, before.checkPods()));
     }

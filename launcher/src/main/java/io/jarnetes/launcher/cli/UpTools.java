@@ -9,10 +9,12 @@ import io.jarnetes.cluster.components.WorkerLines;
 import io.jarnetes.cluster.directory.Policy;
 import io.jarnetes.cluster.directory.Prompt;
 import io.jarnetes.cluster.observe.Observer;
+import io.jarnetes.cluster.spec.ClusterSpec;
 import io.jarnetes.cluster.up.Diagnoser;
 import io.jarnetes.cluster.up.Extension;
 import io.jarnetes.cluster.up.StartPlan;
 import io.jarnetes.inspect.snapshot.DataSources;
+import io.jarnetes.kubemodel.simulated.WorkerAdvice;
 import io.jarnetes.launcher.install.ShellPrograms;
 import io.jarnetes.status.Diagnosis;
 import io.jarnetes.status.live.LiveFacts;
@@ -27,8 +29,9 @@ public final class UpTools {
 
     private UpTools() {}
 
-    public static StartPlan.Tools of(Path dataDir, @Nullable UpConsole console) {
-        Path dir = dataDir.toAbsolutePath().normalize();
+    public static StartPlan.Tools of(
+            ClusterSpec spec, @Nullable UpConsole console, WorkerAdvice workers) {
+        Path dir = spec.dataDir();
         List<Extension> extensions = new ArrayList<>();
         if (console != null) {
             extensions.add(console);
@@ -45,7 +48,9 @@ public final class UpTools {
                 policy,
                 new Status(dir, policy, new DataSources(Map.of())),
                 extensions,
-                Map.of(WorkerLines.SUPPORT, WorkerSupportCommand::new));
+                Map.of(WorkerLines.SUPPORT, WorkerSupportCommand::new),
+                workers,
+                console == null ? ClusterSpec.LOOPBACK : console.listenAddress());
     }
 
     private record Status(Path dir, Policy policy, DataSources copies) implements Diagnoser {

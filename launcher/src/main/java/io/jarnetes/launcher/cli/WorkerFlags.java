@@ -1,12 +1,12 @@
 package io.jarnetes.launcher.cli;
 
 import io.jarnetes.base.flags.Flag;
-import io.jarnetes.cluster.network.Hosts;
-import io.jarnetes.cluster.workers.Addon;
+import io.jarnetes.cluster.spec.Addon;
+import io.jarnetes.cluster.spec.Worker;
+import io.jarnetes.cluster.spec.WorkerOptions;
+import io.jarnetes.cluster.text.Hosts;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.cluster.workers.WorkerRules;
-import io.jarnetes.launcher.WorkerOptions;
-import io.jarnetes.launcher.text.UserException;
-import io.jarnetes.launcher.workers.Worker;
 import io.jarnetes.net.dial.DialRules;
 import java.io.IOException;
 import java.net.Inet4Address;
@@ -88,7 +88,8 @@ public final class WorkerFlags {
                 others,
                 number,
                 OwnCommand.chosen(image, before.image()),
-                OwnCommand.chosen(isolated, before.isolated()));
+                OwnCommand.chosen(isolated, before.isolated()),
+                List.of());
     }
 
     private WorkerOptions elsewhere(List<String> others, WorkerOptions before) {
@@ -102,7 +103,7 @@ public final class WorkerFlags {
         }
         return host.isEmpty()
                 ? WorkerOptions.NONE
-                : new WorkerOptions(host, resolve(host), others, 0, "", false);
+                : new WorkerOptions(host, resolve(host), others, 0, "", false, List.of());
     }
 
     private static String resolve(String host) {

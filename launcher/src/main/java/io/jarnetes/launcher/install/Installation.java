@@ -2,7 +2,7 @@ package io.jarnetes.launcher.install;
 
 import io.jarnetes.cluster.text.CommandName;
 import io.jarnetes.cluster.text.ShellSyntax;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.os.Folders;
 import io.jarnetes.os.Platform;
 import io.jarnetes.os.UserShell;

@@ -1,7 +1,7 @@
 package io.jarnetes.launcher.install;
 
 import io.jarnetes.base.output.Sentence;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.os.Platform;
 import java.io.IOException;
 import java.io.OutputStream;

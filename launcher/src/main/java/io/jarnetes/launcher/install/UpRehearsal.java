@@ -3,7 +3,7 @@ package io.jarnetes.launcher.install;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.cluster.directory.DataDirectory;
-import io.jarnetes.cluster.directory.DirectoryLock;
+import io.jarnetes.cluster.directory.StateFile;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.Json;
@@ -22,7 +22,6 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -70,12 +69,11 @@ final class UpRehearsal {
     }
 
     private static void rehearse(Path dir) {
-        await(() -> DirectoryLock.isReady(dir));
+        await(() -> StateFile.read(dir).phase().wasReady());
         try {
             Matcher endpoint = ENDPOINT.matcher(Files.readString(DataDirectory.envFile(dir)));
             if (endpoint.find()) {
-                PkiDirectory pki =
-                        new PkiDirectory(dir.resolve("pki"), Clock.systemUTC(), new SecureRandom());
+                PkiDirectory pki = DataDirectory.pki(dir);
                 try (ApiClient api =
                         ApiClient.connect(KubeConfig.load(pki.kubeconfig("admin")), NAME)) {
                     firstTest(api, pki, endpoint.group());

@@ -13,9 +13,10 @@ import io.jarnetes.challenges.files.CurrentChallenge;
 import io.jarnetes.challenges.format.Folder;
 import io.jarnetes.challenges.running.ChallengeOptions;
 import io.jarnetes.cluster.directory.DataDirectory;
+import io.jarnetes.cluster.directory.Ports;
+import io.jarnetes.cluster.spec.ClusterSpec;
 import io.jarnetes.cluster.text.CommandName;
 import io.jarnetes.launcher.Commands;
-import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.os.UserShell;
 import io.jarnetes.tests.support.Eventually;
 import java.io.IOException;
@@ -313,8 +314,8 @@ class ChallengeCommandTest {
             Files.writeString(
                     dir.resolve("jarnetes.properties"),
                     "apiserver-port=%s\nscheduler-port=12345".formatted(taken.getLocalPort()));
-            UpOptions options =
-                    ChallengeOptions.prepare(UpOptions.ephemeral(dir), new OwnFlags().all());
+            ClusterSpec options =
+                    ChallengeOptions.prepare(ClusterSpec.ephemeral(dir), new OwnFlags().all());
             assertThat(List.of(options.apiserverPort(), options.schedulerPort())).containsOnly(0);
         }
     }
@@ -351,7 +352,14 @@ class ChallengeCommandTest {
         Files.createSymbolicLink(dir.resolve("logs"), outside);
         Files.createSymbolicLink(
                 Files.createDirectory(dir.resolve("pki")).resolve("etcd"), outside);
-        Files.writeString(dir.resolve("jarnetes.properties"), "apiserver-port=12345");
+        try (DataDirectory directory = DataDirectory.open(dir, ChallengePolicy.orUsual(dir))) {
+            directory.remember(
+                    ClusterSpec.usual(dir),
+                    Ports.plan(
+                            ClusterSpec.usual(dir).with(draft -> draft.apiserverPort = 12345),
+                            Ports.NONE),
+                    null);
+        }
 
         Path programs = Files.createDirectory(ChallengeFiles.programs(dir));
         Files.createFile(programs.resolve("kubectl"));
@@ -364,7 +372,7 @@ class ChallengeCommandTest {
         assertThat(dir.toFile().list()).containsOnly("challenge", "jarnetes.lock");
         assertThat(outside.toFile().list()).hasSize(FILES.size());
         assertThat(ChallengeFiles.isBuilt(dir)).isFalse();
-        assertThat(ChallengeFiles.lastStart(dir).map(UpOptions::apiserverPort)).contains(12345);
+        assertThat(ChallengeFiles.lastStart(dir).map(ClusterSpec::apiserverPort)).contains(12345);
         assertThat(Attempt.current(dir).map(Attempt::isSolved)).contains(true);
     }
 

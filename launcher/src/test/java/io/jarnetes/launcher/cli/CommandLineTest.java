@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.base.output.Suggestion;
-import io.jarnetes.cluster.directory.RepairFile;
+import io.jarnetes.cluster.directory.DirectoryLock;
 import io.jarnetes.cluster.text.CommandName;
 import io.jarnetes.cluster.text.TextEncoding;
 import io.jarnetes.launcher.Commands;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -119,10 +121,9 @@ class CommandLineTest {
 
     @Test
     void aCommandCountsAsARepairInProgress(@TempDir Path data) throws Exception {
-        RepairFile file = new RepairFile(data);
-        assertThat(file.write(false)).isTrue();
-        long before = file.touched();
+        Files.setLastModifiedTime(
+                Files.createFile(data.resolve(DirectoryLock.FILE)), FileTime.fromMillis(0));
         Commands.run(new SnapshotCommand(), "list", "--data-dir=" + data);
-        assertThat(file.touched()).isNotEqualTo(before);
+        assertThat(DirectoryLock.touched(data)).isPositive();
     }
 }

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.Remembered;
+import io.jarnetes.cluster.spec.ClusterSpec;
 import io.jarnetes.cluster.up.Prepared;
 import io.jarnetes.launcher.Commands;
-import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.pki.Names;
 import io.jarnetes.pki.PkiDirectory;
@@ -36,23 +36,16 @@ class CredentialsTest {
     @TempDir Path dir;
 
     private PkiDirectory prepare(String... sans) {
-        UpOptions last = Remembered.read(dir).lastStart();
-        UpOptions options =
-                new UpOptions(
-                        dir,
-                        1,
-                        0,
-                        UpOptions.LOOPBACK,
-                        Remembered.read(dir).exists() ? last.apiserverPort() : 0,
-                        List.of(),
-                        List.of(),
-                        0,
-                        0,
-                        false,
-                        "application/json",
-                        0,
-                        false,
-                        List.of(sans));
+        ClusterSpec last = Remembered.read(dir).lastStart();
+        ClusterSpec options =
+                ClusterSpec.ephemeral(dir)
+                        .withMembers(1)
+                        .withNodes(0)
+                        .with(draft -> {
+                            draft.apiserverPort =
+                                    Remembered.read(dir).exists() ? last.apiserverPort() : 0;
+                            draft.sans = List.of(sans);
+                        });
         try (DataDirectory directory = DataDirectory.open(dir)) {
             return Prepared.cluster(directory, options).pki();
         }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.output.Columns;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.pki.PkiException;
 import io.jarnetes.pki.PkiFolder;
 import java.io.ByteArrayOutputStream;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.cluster.directory.DataDirectory;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.spec.ComponentOptions;
 import io.jarnetes.cluster.up.Prepared;
 import io.jarnetes.cluster.up.RunningCluster;
-import io.jarnetes.launcher.ComponentOptions;
-import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.tests.support.TestPorts;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -146,35 +146,31 @@ class PrintedCommandsTest {
     @Test
     void theCommandsMatchARunningControlPlane() throws Exception {
         List<Integer> free = TestPorts.take(1);
-        UpOptions options =
-                new UpOptions(
-                                dir.resolve("data"),
-                                1,
-                                1,
-                                "127.0.0.1",
-                                free.getFirst(),
-                                List.of(),
-                                List.of(),
-                                0,
-                                0,
-                                false,
-                                "application/json",
-                                3)
+        ClusterSpec options =
+                ClusterSpec.ephemeral(dir.resolve("data"))
+                        .withMembers(1)
+                        .withNodes(1)
+                        .with(draft -> {
+                            draft.apiserverPort = free.getFirst();
+                            draft.verbosity = 3;
+                            draft.missingImages = List.of("app", "web:v2");
+                        })
                         .withComponents(
                                 new ComponentOptions(
                                         false,
-                                        Map.of(
-                                                "etcd",
-                                                List.of("max-txn-ops=7", "log-level=warn"))));
+                                        Map.of("etcd", List.of("max-txn-ops=7", "log-level=warn")),
+                                        true));
         try (DataDirectory directory = DataDirectory.open(options.dataDir())) {
-            RunningCluster running = Prepared.cluster(directory, options, "app", "web:v2");
+            RunningCluster running = Prepared.cluster(directory, options);
             List<String> lines = printed(options.dataDir());
             assertThat(lines).hasSize(5);
             assertThat(lines.get(0))
-                    .contains("--advertise-client-urls=" + running.etcdEndpoints().getFirst())
+                    .contains(
+                            "--advertise-client-urls=" + running.lines().etcdEndpoints().getFirst())
                     .endsWith(" --max-txn-ops=7 --log-level=warn");
             assertThat(lines.get(1)).contains("--secure-port=" + free.getFirst()).endsWith("--v=3");
-            assertThat(lines.get(3)).contains("--leader-elect-identity=" + directory.identity());
+            assertThat(lines.get(3))
+                    .contains("--leader-elect-identity=" + directory.remembered().identity());
             assertThat(lines.get(4)).contains("--missing-images=app ", "--missing-images=web:v2");
             assertThat(printed(options.dataDir(), "--missing-images=db").get(4))
                     .endsWith(" --missing-images=db")

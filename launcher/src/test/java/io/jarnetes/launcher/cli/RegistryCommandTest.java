@@ -3,8 +3,8 @@ package io.jarnetes.launcher.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.launcher.Commands;
-import io.jarnetes.launcher.text.UserException;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package io.jarnetes.launcher.cli;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.launcher.Commands;
-import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.tests.support.TestPorts;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -12,7 +12,6 @@ import io.jarnetes.cluster.advice.DataSource;
 import io.jarnetes.cluster.components.CommandLines;
 import io.jarnetes.cluster.directory.LastRestore;
 import io.jarnetes.cluster.directory.MemberData;
-import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.cluster.directory.Swap;
 import io.jarnetes.etcd.ctl.etcdutl.EtcdutlProgram;
 import io.jarnetes.etcd.ctl.reader.SnapshotReader;
@@ -268,8 +267,7 @@ class SnapshotCommandTest {
     }
 
     private DataChoice choice() {
-        List<CommandLines.Member> members =
-                CommandLines.ofLastStart(ours, Remembered.read(ours)).members();
+        List<CommandLines.Member> members = CommandLines.ofLastStart(ours).members();
         return DataChoice.among(copies.read(ours, members, _ -> true).orElseThrow());
     }
 

@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.cluster.components.CommandLines;
 import io.jarnetes.cluster.components.Components;
-import io.jarnetes.cluster.components.Controls;
 import io.jarnetes.cluster.components.EtcdMembers;
 import io.jarnetes.cluster.components.Switches;
+import io.jarnetes.cluster.control.Control;
 import io.jarnetes.cluster.directory.Policy;
-import io.jarnetes.cluster.directory.Remembered;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.spec.ConsoleOptions;
+import io.jarnetes.cluster.spec.ConsoleOptions.Mode;
 import io.jarnetes.cluster.up.ReadyText;
 import io.jarnetes.launcher.Progress;
-import io.jarnetes.launcher.cli.UpConsole.Choice;
-import io.jarnetes.launcher.cli.UpConsole.Mode;
 import io.jarnetes.net.client.UrlClient;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -41,7 +41,11 @@ class UpConsoleTest {
     private UpConsole open(Mode mode, int port, boolean insists) throws IOException {
         Files.createDirectories(dir.resolve("logs"));
         UpConsole console =
-                new UpConsole(new Choice(mode, port, insists), false, Map.of(), _ -> List.of());
+                new UpConsole(
+                        ClusterSpec.usual(dir)
+                                .with(draft ->
+                                        draft.console = new ConsoleOptions(mode, port, insists)),
+                        Map.of());
         opened.add(console);
         Components none =
                 new Components(
@@ -52,14 +56,10 @@ class UpConsoleTest {
                         _ -> {},
                         _ -> {});
         Switches switches =
-                new Switches(
-                        none,
-                        CommandLines.ofLastStart(dir, Remembered.read(dir)),
-                        Policy.USUAL,
-                        _ -> {});
+                new Switches(none, CommandLines.ofLastStart(dir), Policy.USUAL, _ -> {});
         console.open(
                 dir,
-                new Controls(Policy.USUAL, members, none, switches, _ -> {}),
+                new Control(Policy.USUAL, members, none, switches, _ -> {}, _ -> ""),
                 Progress.silent());
         return console;
     }
@@ -97,7 +97,7 @@ class UpConsoleTest {
     }
 
     @Test
-    void readOnlyRefusesFaultsAndOffLeavesOnlyTheCommand() throws IOException {
+    void readOnlyRefusesFaultsAndOffLeavesNoFiles() throws IOException {
         open(Mode.READ_ONLY, 0, false);
         try (UrlClient client = new UrlClient(null)) {
             URI url = URI.create(read("console.url")).resolve("/api/raft/action");
@@ -115,13 +115,6 @@ class UpConsoleTest {
         close();
         open(Mode.OFF, 0, false);
         assertThat(ReadyText.consoleLine(dir, true)).isEmpty();
-        assertThat(dir.toFile().list()).containsExactlyInAnyOrder("logs", "jarnetes.control");
-    }
-
-    @Test
-    void theNextStartLearnsTheFlags() {
-        UpConsole.Choice choice = new UpConsole.Choice(UpConsole.Mode.READ_ONLY, 1, true);
-        assertThat(new UpConsole(choice, false, Map.of(), _ -> List.of()).flags())
-                .containsExactly("--console=read-only", "--console-port=1");
+        assertThat(dir.toFile().list()).containsExactlyInAnyOrder("logs");
     }
 }

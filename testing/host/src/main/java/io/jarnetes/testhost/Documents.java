@@ -3,7 +3,7 @@ package io.jarnetes.testhost;
 import io.jarnetes.base.yaml.Yaml;
 import io.jarnetes.base.yaml.YamlException;
 import io.jarnetes.base.yaml.YamlValue;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.text.UserException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

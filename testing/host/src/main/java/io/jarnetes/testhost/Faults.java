@@ -1,14 +1,15 @@
 package io.jarnetes.testhost;
 
 import io.jarnetes.apiserver.server.lab.TestOverrides;
-import io.jarnetes.cluster.components.Switches;
+import io.jarnetes.cluster.control.Control;
+import io.jarnetes.cluster.control.Request;
 import io.jarnetes.cluster.network.Answer;
 import io.jarnetes.cluster.network.ApiProbe;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.controllermanager.nodelifecycle.NodeLifecycleController;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Node;
-import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.node.NodeProgram;
 import java.time.Clock;
 import java.util.List;
@@ -27,16 +28,16 @@ public final class Faults {
     private static final int WRITE_ATTEMPTS = 20;
 
     private final Running running;
-    private final Switches switches;
+    private final Control control;
     private final TestOverrides overrides;
     private final Clock clock;
 
     /** Where the simulated nodes serve logs since their last restart; null before the first. */
     private @Nullable JsonNode endpoints;
 
-    Faults(Running running, Switches switches, TestOverrides overrides, Clock clock) {
+    Faults(Running running, Control control, TestOverrides overrides, Clock clock) {
         this.running = running;
-        this.switches = switches;
+        this.control = control;
         this.overrides = overrides;
         this.clock = clock;
     }
@@ -44,8 +45,7 @@ public final class Faults {
     /** Stops the API server, starts it on the same port, and waits for it and its clients. */
     public synchronized void restartApiServer() {
         overrides.noteRestart();
-        switches.stop("kube-apiserver");
-        switches.start("kube-apiserver");
+        control.execute(new Request.Restart(List.of("kube-apiserver")));
         try (ApiProbe api = running.api()) {
             Running.await("kube-apiserver", () -> running.storage().isPresent() && api.isReady());
         }
@@ -62,7 +62,7 @@ public final class Faults {
 
     /** Stops a node, and marks it at once as the node controller would after its grace period. */
     public synchronized void stopNode(String name) {
-        switches.stop(checked(name));
+        control.execute(Request.stop(checked(name)));
         try (ApiProbe api = running.api()) {
             awaitNodes(api);
             // The node controller skips a Pod whose latest status it hasn't seen yet.
@@ -73,7 +73,7 @@ public final class Faults {
     }
 
     public synchronized void startNode(String name) {
-        switches.start(checked(name));
+        control.execute(Request.start(checked(name)));
         try (ApiProbe api = running.api()) {
             awaitNodes(api);
         }
@@ -84,7 +84,7 @@ public final class Faults {
     synchronized void reset(List<String> stopped, Runnable restoreObjects) {
         // Objects come first, because a webhook or policy of the last test may lock the nodes out.
         restoreObjects.run();
-        List<String> now = switches.stoppedNodes();
+        List<String> now = control.switches().stoppedNodes();
         if (!now.equals(stopped)) {
             now.stream().filter(node -> !stopped.contains(node)).forEach(this::startNode);
             stopped.stream().filter(node -> !now.contains(node)).forEach(this::stopNode);
@@ -93,7 +93,9 @@ public final class Faults {
         if (endpoints != null) {
             // The restored Nodes may have the port of an earlier run.
             try (ApiProbe api = running.api()) {
-                switches.runningNodes().forEach(name -> editStatus(api, name, this::withEndpoints));
+                control.switches()
+                        .runningNodes()
+                        .forEach(name -> editStatus(api, name, this::withEndpoints));
             }
         }
     }
@@ -106,7 +108,7 @@ public final class Faults {
 
     /** All simulated nodes are one program, so they all register again when one stops or starts. */
     private void awaitNodes(ApiProbe api) {
-        List<String> nodes = switches.runningNodes();
+        List<String> nodes = control.switches().runningNodes();
         if (!nodes.isEmpty()) {
             Running.await(
                     "the nodes to register",

@@ -2,7 +2,7 @@ package io.jarnetes.testhost;
 
 import io.jarnetes.base.probe.RequestNotes;
 import io.jarnetes.base.probe.Tap;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.text.UserException;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,8 +1,8 @@
 package io.jarnetes.testhost;
 
 import io.jarnetes.base.output.Sentence;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.cluster.up.RunningCluster;
-import io.jarnetes.launcher.text.UserException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

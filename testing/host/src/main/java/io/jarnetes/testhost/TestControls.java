@@ -1,9 +1,8 @@
 package io.jarnetes.testhost;
 
 import io.jarnetes.base.probe.Tap;
-import io.jarnetes.cluster.up.ClusterParts;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.cluster.up.RunningCluster;
-import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.testhost.reset.Snapshots;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class TestControls implements AutoCloseable {
 
     private final RunningCluster cluster;
-    private final ClusterParts parts;
+
     private final Running running;
     private final Map<String, List<String>> stoppedNodes = new HashMap<>();
 
@@ -35,12 +34,12 @@ public final class TestControls implements AutoCloseable {
 
     public TestControls(RunningCluster cluster) {
         this.cluster = cluster;
-        this.parts = cluster.parts();
-        this.running = new Running(parts.running(), parts.lines(), cluster.pki());
+
+        this.running = new Running(cluster.programs().running(), cluster.lines(), cluster.pki());
     }
 
     private void requireTemporary() {
-        if (!parts.options().temporary()) {
+        if (!cluster.spec().temporary()) {
             throw new UserException(
                     "only a temporary control plane can save and reset its state and move its time: start it with `up --temporary`");
         }
@@ -52,9 +51,9 @@ public final class TestControls implements AutoCloseable {
             if (snapshots == null) {
                 snapshots =
                         new Snapshots(
-                                cluster.etcdEndpoints(),
-                                cluster.insecureEtcd() ? null : cluster.pki(),
-                                parts.running());
+                                cluster.lines().etcdEndpoints(),
+                                cluster.spec().insecureEtcd() ? null : cluster.pki(),
+                                cluster.programs().running());
             }
             return snapshots;
         }
@@ -62,7 +61,7 @@ public final class TestControls implements AutoCloseable {
 
     public void advance(Duration by) {
         requireTemporary();
-        parts.time().advance(by);
+        cluster.time().advance(by);
     }
 
     Path kubeconfig() {
@@ -78,7 +77,7 @@ public final class TestControls implements AutoCloseable {
     }
 
     Tap tap() {
-        return parts.controls().members().tap();
+        return cluster.control().members().tap();
     }
 
     public synchronized Faults faults() {
@@ -86,23 +85,23 @@ public final class TestControls implements AutoCloseable {
             faults =
                     new Faults(
                             running,
-                            parts.controls().switches(),
-                            parts.overrides(),
-                            parts.time().clock());
+                            cluster.control(),
+                            cluster.programs().overrides(),
+                            cluster.time().clock());
         }
         return faults;
     }
 
     public synchronized StandIns standIns() {
         if (standIns == null) {
-            standIns = new StandIns(running, parts.overrides(), cluster.dataDir());
+            standIns = new StandIns(running, cluster.programs().overrides(), cluster.dataDir());
         }
         return standIns;
     }
 
     public synchronized void save(String name) {
         snapshots().save(name);
-        stoppedNodes.put(name, parts.controls().switches().stoppedNodes());
+        stoppedNodes.put(name, cluster.control().switches().stoppedNodes());
     }
 
     /** Restores the objects, and stops or starts nodes so that those run that ran at the save. */

@@ -92,12 +92,7 @@ class ExtensionTest {
         List<Path> kept = seen("kubeconfig").stream().map(Path::of).filter(Files::exists).toList();
         assertThat(kept).hasSize(1);
         Path dir = kept.get(0).resolve("../..").normalize();
-        String process =
-                Files.readAllLines(dir.resolve("jarnetes.properties")).stream()
-                        .filter(line -> line.startsWith("process="))
-                        .map(line -> line.replaceAll("process=([0-9]+).*", "$1"))
-                        .findFirst()
-                        .orElseThrow();
+        String process = Files.readString(dir.resolve("jarnetes.holder")).split("\\s", 2)[0];
         ProcessHandle server = ProcessHandle.of(Long.parseLong(process)).orElseThrow();
         assertThat(told.toString(UTF_8))
                 .containsOnlyOnce("(Path) failed. The cluster is still there.")

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.jarnetes.challenges.format.Folder;
 import io.jarnetes.challenges.format.Source;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.inspect.registry.Printable;
-import io.jarnetes.launcher.text.UserException;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

@@ -7,7 +7,7 @@ import io.jarnetes.challenges.format.Page;
 import io.jarnetes.challenges.format.Script;
 import io.jarnetes.challenges.format.Text;
 import io.jarnetes.challenges.goals.Goals;
-import io.jarnetes.challenges.setup.ClusterSpec;
+import io.jarnetes.challenges.setup.InitialCluster;
 import io.jarnetes.challenges.setup.Steps;
 import io.jarnetes.console.lessons.Language;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ public record Challenge(
         Text solution,
         List<Script> repair,
         List<Script> wrongRepairs,
-        ClusterSpec cluster,
+        InitialCluster cluster,
         Steps setup,
         Goals goals) {
 
@@ -38,7 +38,7 @@ public record Challenge(
     public static Challenge read(Folder folder) {
         Summary summary = Summary.read(folder);
         Entry root = folder.yaml(Folder.DEFINITION);
-        ClusterSpec cluster = ClusterSpec.parse(root.orEmpty("cluster"));
+        InitialCluster cluster = InitialCluster.parse(root.orEmpty("cluster"));
         return new Challenge(
                 folder,
                 summary,

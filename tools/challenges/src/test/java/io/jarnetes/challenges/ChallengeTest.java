@@ -7,7 +7,7 @@ import io.jarnetes.challenges.files.ChallengePolicy;
 import io.jarnetes.challenges.format.Folder;
 import io.jarnetes.challenges.format.Script;
 import io.jarnetes.challenges.format.Text;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.text.UserException;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.jarnetes.challenges;
 
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.tests.support.RandomInput;
 import java.util.List;
 import java.util.Map;

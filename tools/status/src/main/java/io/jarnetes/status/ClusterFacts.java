@@ -1,8 +1,8 @@
 package io.jarnetes.status;
 
-import io.jarnetes.cluster.directory.Fault;
-import io.jarnetes.cluster.directory.StatusFile;
 import io.jarnetes.cluster.observe.ComponentHealth;
+import io.jarnetes.cluster.state.ComponentEntry;
+import io.jarnetes.cluster.state.Fault;
 import io.jarnetes.pki.PkiCheck;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -65,7 +65,7 @@ public interface ClusterFacts {
     ComponentHealth health(String component);
 
     /** The components that don't run, or have ended before. */
-    List<StatusFile.Entry> ended();
+    List<ComponentEntry> ended();
 
     /** What was done on purpose, by the name of the member or node. */
     Map<String, Set<Fault>> faults();

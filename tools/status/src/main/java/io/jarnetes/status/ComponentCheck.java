@@ -5,12 +5,12 @@ import io.jarnetes.cluster.advice.Cures;
 import io.jarnetes.cluster.advice.Finding;
 import io.jarnetes.cluster.components.Switches;
 import io.jarnetes.cluster.components.WorkerLines;
-import io.jarnetes.cluster.directory.Fault;
-import io.jarnetes.cluster.directory.MemberSlot;
-import io.jarnetes.cluster.directory.StatusFile;
+import io.jarnetes.cluster.state.ComponentEntry;
+import io.jarnetes.cluster.state.ComponentStatus;
+import io.jarnetes.cluster.state.ComponentStatus.State;
+import io.jarnetes.cluster.state.Fault;
+import io.jarnetes.cluster.state.MemberSlot;
 import io.jarnetes.cluster.text.Command;
-import io.jarnetes.launcher.ComponentStatus;
-import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.node.ControlPlaneNode;
 import java.util.List;
 import java.util.Set;
@@ -40,7 +40,7 @@ record ComponentCheck(Evidence seen, Findings found) {
      * Reports components that were stopped on purpose. {@link MemberCheck} covers etcd's members.
      */
     void stopped() {
-        for (StatusFile.Entry entry : seen.cluster().ended()) {
+        for (ComponentEntry entry : seen.cluster().ended()) {
             String name = entry.status().name();
             if (!MemberSlot.isName(name)) {
                 onPurpose(name, effect(name), true);
@@ -56,7 +56,7 @@ record ComponentCheck(Evidence seen, Findings found) {
 
     /** Reports components that have crashed, except etcd's members. */
     void crashed() {
-        for (StatusFile.Entry entry : seen.cluster().ended()) {
+        for (ComponentEntry entry : seen.cluster().ended()) {
             String name = entry.status().name();
             if (!MemberSlot.isName(name) && !seen.isVictim(name)) {
                 crashed(name, effect(name), true);

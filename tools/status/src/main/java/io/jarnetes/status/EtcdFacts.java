@@ -2,10 +2,10 @@ package io.jarnetes.status;
 
 import io.jarnetes.cluster.advice.DataSource;
 import io.jarnetes.cluster.components.CommandLines;
-import io.jarnetes.cluster.directory.MemberFile;
 import io.jarnetes.cluster.observe.Conflict;
 import io.jarnetes.cluster.observe.ObservedMember;
 import io.jarnetes.cluster.observe.UpstreamTexts;
+import io.jarnetes.cluster.state.MemberAdvice;
 import io.jarnetes.cluster.text.EtcdRoot;
 import io.jarnetes.etcd.ctl.etcdctl.MemberReader;
 import java.nio.file.Path;
@@ -50,7 +50,7 @@ public interface EtcdFacts {
     /** etcd's newest list of its members; empty if none has told it. */
     List<MemberReader.Listed> list();
 
-    List<MemberFile.Advice> unstarted();
+    List<MemberAdvice> unstarted();
 
     List<UpstreamTexts.Alarm> alarms(String member);
 

@@ -1,10 +1,10 @@
 package io.jarnetes.status;
 
 import io.jarnetes.cluster.advice.Finding;
-import io.jarnetes.cluster.directory.MemberList;
 import io.jarnetes.cluster.observe.Health;
 import io.jarnetes.cluster.observe.ObservedMember;
 import io.jarnetes.cluster.observe.UpstreamTexts.Alarm;
+import io.jarnetes.cluster.state.MemberList;
 import io.jarnetes.cluster.text.Command;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,17 +2,17 @@ package io.jarnetes.status;
 
 import io.jarnetes.base.Failure;
 import io.jarnetes.cluster.advice.Cures;
-import io.jarnetes.cluster.directory.Fault;
-import io.jarnetes.cluster.directory.MemberSlot;
 import io.jarnetes.cluster.directory.Prompt;
-import io.jarnetes.cluster.directory.StatusFile;
 import io.jarnetes.cluster.observe.ComponentHealth;
 import io.jarnetes.cluster.observe.Health;
+import io.jarnetes.cluster.state.ComponentEntry;
+import io.jarnetes.cluster.state.ComponentStatus;
+import io.jarnetes.cluster.state.ComponentStatus.State;
+import io.jarnetes.cluster.state.Fault;
+import io.jarnetes.cluster.state.MemberSlot;
 import io.jarnetes.cluster.text.Command;
 import io.jarnetes.cluster.text.EtcdRoot;
 import io.jarnetes.etcd.ctl.etcdctl.MemberReader.Listed;
-import io.jarnetes.launcher.ComponentStatus;
-import io.jarnetes.launcher.ComponentStatus.State;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -46,14 +46,13 @@ record Evidence(
         return new Evidence(facts.dir(), cluster, facts.etcd(), facts.api(), table, prompt);
     }
 
-    private StatusFile.Entry entry(String component) {
-        for (StatusFile.Entry entry : cluster.ended()) {
+    private ComponentEntry entry(String component) {
+        for (ComponentEntry entry : cluster.ended()) {
             if (entry.status().name().equals(component)) {
                 return entry;
             }
         }
-        return new StatusFile.Entry(
-                new ComponentStatus(component, State.RUNNING, 0, "", null), null);
+        return new ComponentEntry(new ComponentStatus(component, State.RUNNING, 0, "", null), null);
     }
 
     ComponentStatus status(String component) {
@@ -76,7 +75,7 @@ record Evidence(
 
     /** A component's last error, as the program would print it for this reader. */
     String lastError(String component) {
-        return prompt.name().in(status(component).lastReason());
+        return prompt.name().in(status(component).lastReason().replaceAll("\\R", " "));
     }
 
     Set<Fault> fault(String name) {

@@ -36,7 +36,7 @@ record FlagChange(ClusterFacts cluster, String program, String name, String valu
                                     .collect(Collectors.joining(", ")));
         }
         if (!commands().isEmpty()) {
-            return "the commands restart the cluster with %s; give that flag to every later `up` too"
+            return "the commands restart the cluster with %s, which later starts keep"
                     .formatted(flag);
         }
         return cluster.setup().inLab()

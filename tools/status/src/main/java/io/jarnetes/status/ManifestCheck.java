@@ -1,13 +1,13 @@
 package io.jarnetes.status;
 
-import io.jarnetes.cluster.directory.MemberList;
-import io.jarnetes.cluster.directory.MemberSlot;
 import io.jarnetes.cluster.observe.Health;
 import io.jarnetes.cluster.observe.LeaderLease;
+import io.jarnetes.cluster.state.ComponentStatus;
+import io.jarnetes.cluster.state.ComponentStatus.State;
+import io.jarnetes.cluster.state.MemberList;
+import io.jarnetes.cluster.state.MemberSlot;
 import io.jarnetes.cluster.text.Command;
 import io.jarnetes.cluster.text.Command.Program;
-import io.jarnetes.launcher.ComponentStatus;
-import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.status.ClusterFacts.StaticPod;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -3,15 +3,15 @@ package io.jarnetes.status;
 import io.jarnetes.base.Failure;
 import io.jarnetes.cluster.advice.Cures;
 import io.jarnetes.cluster.advice.Finding;
-import io.jarnetes.cluster.directory.Fault;
-import io.jarnetes.cluster.directory.MemberFile;
-import io.jarnetes.cluster.directory.MemberList;
 import io.jarnetes.cluster.observe.Conflict;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.state.ComponentStatus;
+import io.jarnetes.cluster.state.ComponentStatus.State;
+import io.jarnetes.cluster.state.Fault;
+import io.jarnetes.cluster.state.MemberAdvice;
+import io.jarnetes.cluster.state.MemberList;
 import io.jarnetes.cluster.text.Command;
 import io.jarnetes.etcd.ctl.etcdctl.MemberReader.Listed;
-import io.jarnetes.launcher.ComponentStatus;
-import io.jarnetes.launcher.ComponentStatus.State;
-import io.jarnetes.launcher.UpOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -129,8 +129,8 @@ final class MemberCheck {
 
     /** Reads the record of {@code up}: without a quorum, a restarted member serves no clients. */
     private void checkUnstarted(int voters, boolean hasLeader) {
-        List<MemberFile.Advice> unstarted = seen.etcd().unstarted();
-        for (MemberFile.Advice advice : unstarted) {
+        List<MemberAdvice> unstarted = seen.etcd().unstarted();
+        for (MemberAdvice advice : unstarted) {
             long added = unstarted.stream().filter(each -> !each.learner()).count();
             boolean blocks = !hasLeader && !MemberList.isQuorum(voters, voters + added);
             String effect =
@@ -191,7 +191,7 @@ final class MemberCheck {
             if (seen.etcd().list().size() > 1
                     && !urls.isEmpty()
                     && !urls.contains(own)
-                    && !urls.contains(own.replace(UpOptions.LOOPBACK, "localhost"))) {
+                    && !urls.contains(own.replace(ClusterSpec.LOOPBACK, "localhost"))) {
                 found.add(
                         Kind.MEMBER_URL.of(
                                 "etcd has the peer URL %s for %s, which listens at %s"

@@ -1,11 +1,11 @@
 package io.jarnetes.status;
 
 import io.jarnetes.base.output.Columns;
-import io.jarnetes.cluster.directory.MemberSlot;
-import io.jarnetes.cluster.directory.StatusFile;
 import io.jarnetes.cluster.observe.ComponentHealth;
 import io.jarnetes.cluster.observe.Health;
-import io.jarnetes.launcher.ComponentStatus;
+import io.jarnetes.cluster.state.ComponentEntry;
+import io.jarnetes.cluster.state.ComponentStatus;
+import io.jarnetes.cluster.state.MemberSlot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,11 +25,11 @@ public final class StatusTable {
     private final List<String> notes = new ArrayList<>();
     private final List<String> remarks = new ArrayList<>();
 
-    StatusTable(List<ComponentHealth> answers, List<StatusFile.Entry> entries, Instant now) {
+    StatusTable(List<ComponentHealth> answers, List<ComponentEntry> entries, Instant now) {
         for (ComponentHealth answer : answers) {
             String name = answer.component();
             ComponentHealth row = answer;
-            for (StatusFile.Entry entry : entries) {
+            for (ComponentEntry entry : entries) {
                 ComponentStatus status = entry.status();
                 if (status.name().equals(name)) {
                     row = corrected(answer, status, now);
@@ -38,7 +38,7 @@ public final class StatusTable {
             }
             rows.add(row);
         }
-        for (StatusFile.Entry entry : entries) {
+        for (ComponentEntry entry : entries) {
             ComponentStatus status = entry.status();
             // A removed member isn't probed, so it has no row yet.
             if (status.state() == ComponentStatus.State.REMOVED && !has(status.name())) {
@@ -81,7 +81,10 @@ public final class StatusTable {
             notes.add(
                     "%s: %d %s; last ended with: %s"
                             .formatted(
-                                    name, restarts, restarts == 1 ? "restart" : "restarts", cause));
+                                    name,
+                                    restarts,
+                                    restarts == 1 ? "restart" : "restarts",
+                                    cause.replaceAll("\\R", " ")));
         }
     }
 

@@ -1,7 +1,7 @@
 package io.jarnetes.status;
 
+import io.jarnetes.cluster.state.ComponentStatus.State;
 import io.jarnetes.cluster.text.Command;
-import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.status.ModelData.Flaw;
 import io.jarnetes.status.ModelDisk.Copy;
 import java.nio.file.Path;

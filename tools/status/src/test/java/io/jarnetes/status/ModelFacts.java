@@ -1,15 +1,15 @@
 package io.jarnetes.status;
 
 import io.jarnetes.base.Failure;
-import io.jarnetes.cluster.directory.StatusFile;
 import io.jarnetes.cluster.observe.ComponentHealth;
 import io.jarnetes.cluster.observe.Health;
 import io.jarnetes.cluster.observe.ObservedMember;
 import io.jarnetes.cluster.observe.UpstreamTexts.Alarm;
+import io.jarnetes.cluster.state.ComponentEntry;
+import io.jarnetes.cluster.state.ComponentStatus;
+import io.jarnetes.cluster.state.ComponentStatus.State;
 import io.jarnetes.cluster.text.EtcdRoot;
 import io.jarnetes.etcd.ctl.etcdctl.MemberReader.Listed;
-import io.jarnetes.launcher.ComponentStatus;
-import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.status.ApiFacts.Unreadable;
 import io.jarnetes.status.EtcdFacts.Overwritten;
 import io.jarnetes.status.EtcdFacts.Undecrypted;
@@ -152,8 +152,8 @@ record ModelFacts(ModelCluster model) {
                         .toList();
     }
 
-    private List<StatusFile.Entry> ended() {
-        List<StatusFile.Entry> ended = new ArrayList<>();
+    private List<ComponentEntry> ended() {
+        List<ComponentEntry> ended = new ArrayList<>();
         model.members.stream()
                 .filter(each -> !each.runs())
                 .forEach(each -> ended.add(entry(each.name, each.state)));
@@ -163,8 +163,8 @@ record ModelFacts(ModelCluster model) {
         return ended;
     }
 
-    private static StatusFile.Entry entry(String name, State state) {
-        return new StatusFile.Entry(
+    private static ComponentEntry entry(String name, State state) {
+        return new ComponentEntry(
                 new ComponentStatus(name, state, 0, "", null),
                 state == State.FAILED
                         ? new Failure(Failure.Kind.DATA_DAMAGED, "a bad page")

@@ -1,9 +1,9 @@
 package io.jarnetes.status;
 
-import io.jarnetes.cluster.directory.MemberSlot;
 import io.jarnetes.cluster.directory.Policy;
 import io.jarnetes.cluster.directory.Ports;
 import io.jarnetes.cluster.observe.Observer;
+import io.jarnetes.cluster.state.MemberSlot;
 import io.jarnetes.etcd.ctl.etcdctl.MemberReader;
 import io.jarnetes.status.live.LiveFacts;
 import java.lang.reflect.Method;

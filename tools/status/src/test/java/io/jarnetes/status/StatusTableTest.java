@@ -3,27 +3,23 @@ package io.jarnetes.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.Failure;
-import io.jarnetes.cluster.directory.StatusFile;
 import io.jarnetes.cluster.observe.ComponentHealth;
 import io.jarnetes.cluster.observe.Health;
 import io.jarnetes.cluster.observe.HealthCheck;
-import io.jarnetes.launcher.ComponentStatus;
-import io.jarnetes.launcher.ComponentStatus.State;
-import java.io.IOException;
-import java.nio.file.Path;
+import io.jarnetes.cluster.state.ComponentEntry;
+import io.jarnetes.cluster.state.ComponentStatus;
+import io.jarnetes.cluster.state.ComponentStatus.State;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class StatusTableTest {
 
     @Test
-    void itShowsWhatUpKnowsOfTheComponents(@TempDir Path dir) throws IOException {
+    void itShowsWhatUpKnowsOfTheComponents() {
         Instant now = Instant.EPOCH;
-        StatusFile.write(
-                dir,
+        List<ComponentEntry> entries =
                 Stream.of(
                                 new ComponentStatus("etcd-1", State.RUNNING, 1, "two\nlines", null),
                                 new ComponentStatus("etcd-2", State.REMOVED, 0, "", null),
@@ -35,15 +31,15 @@ class StatusTableTest {
                                         now.plusMillis(3500)),
                                 new ComponentStatus("node", State.STOPPED, 0, "", null))
                         .map(status ->
-                                new StatusFile.Entry(
+                                new ComponentEntry(
                                         status,
                                         new Failure(Failure.Kind.OTHER, status.lastReason())))
-                        .toList());
+                        .toList();
         List<ComponentHealth> answers =
                 Stream.of("etcd-1", "etcd-2", "kube-scheduler", HealthCheck.NODES)
                         .map(name -> new ComponentHealth(name, Health.OK, "", false, "v", "url"))
                         .toList();
-        StatusTable table = new StatusTable(answers, StatusFile.entries(dir), now);
+        StatusTable table = new StatusTable(answers, entries, now);
         assertThat(table.text(100))
                 .isEqualTo(
                         """

@@ -102,6 +102,8 @@ class MissingAddonsTest {
             assertThat(create(client, INGRESSES, INGRESS)).contains("ADDONS=ingress");
             assertThat(create(client, AUTOSCALERS, AUTOSCALER)).contains("jarnetes.io/cpu-usage");
 
+            assertThat(create(client, "/api/v1/nodes", "{}")).contains("nothing runs this Node");
+
             String web = "{'metadata': {'name': 'web'}, 'spec': {'ports': [{'port': 80}]}}";
             assertThat(send(client, "POST", SERVICES, web)).isEmpty();
             String path = SERVICES + "/web";

@@ -1,10 +1,11 @@
 package io.jarnetes.testhost.reset;
 
+import io.jarnetes.cluster.state.Event;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.cluster.timeout.ProgressTimeout;
 import io.jarnetes.etcd.client.EtcdException;
 import io.jarnetes.etcd.client.WatchListener;
 import io.jarnetes.etcd.rpc.wire.Code;
-import io.jarnetes.launcher.text.UserException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

@@ -54,7 +54,7 @@ final class DeadLinks {
     private static boolean isGenerated(Path folder) {
         return GENERATED.matcher(folder.getFileName().toString()).matches()
                 || !Files.isReadable(folder)
-                || Files.exists(folder.resolve("jarnetes.properties"));
+                || Files.exists(folder.resolve("jarnetes.json"));
     }
 
     List<Path> pages() {

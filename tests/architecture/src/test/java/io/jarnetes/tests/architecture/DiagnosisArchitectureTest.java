@@ -41,7 +41,7 @@ class DiagnosisArchitectureTest {
     @ArchTest
     static void theRuleSeesIndirectCalls(JavaClasses classes) {
         assertThat(impureCalls(classes, "io.jarnetes.status.live"))
-                .anyMatch(call -> call.contains("StatusFile.java"));
+                .anyMatch(call -> call.contains("StateFile.java"));
     }
 
     private static List<String> impureCalls(JavaClasses classes, String from) {

@@ -23,12 +23,7 @@ import com.tngtech.archunit.library.dependencies.Slice;
 class LauncherArchitectureTest {
 
     private static final DescribedPredicate<HasName> ENTRY_POINTS =
-            named("Launcher|ControlPlane|Repeater|install\\.\\w+Rehearsal");
-
-    /** Users compile against these, so they can't move below the packages that need them. */
-    static final DescribedPredicate<HasName> RELEASED_VALUES =
-            named(
-                    "(Up|Worker|Component)Options|ComponentStatus|Progress|workers\\.Worker|text\\.UserException");
+            named("Launcher|ControlPlane|UpOptions|Progress|Repeater|install\\.\\w+Rehearsal");
 
     private static DescribedPredicate<HasName> named(String names) {
         // An array's name begins with "[L", and every enum has an array of its values.
@@ -40,8 +35,7 @@ class LauncherArchitectureTest {
             slices().matching("io.jarnetes.launcher.(**)")
                     .should()
                     .beFreeOfCycles()
-                    .ignoreDependency(ENTRY_POINTS, alwaysTrue())
-                    .ignoreDependency(alwaysTrue(), RELEASED_VALUES);
+                    .ignoreDependency(ENTRY_POINTS, alwaysTrue());
 
     /** The rule above doesn't see cycles that pass through these classes. */
     @ArchTest
@@ -49,10 +43,7 @@ class LauncherArchitectureTest {
             noClasses()
                     .that(not(ENTRY_POINTS))
                     .should()
-                    .dependOnClassesThat(
-                            resideInAPackage("io.jarnetes.launcher")
-                                    .and(not(RELEASED_VALUES))
-                                    .or(ENTRY_POINTS));
+                    .dependOnClassesThat(resideInAPackage("io.jarnetes.launcher").or(ENTRY_POINTS));
 
     @ArchTest
     static final ArchRule never14OnlyEntryPointsImportTheCommands =

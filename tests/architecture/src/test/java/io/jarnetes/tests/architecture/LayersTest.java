@@ -5,7 +5,6 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
-import static io.jarnetes.tests.architecture.LauncherArchitectureTest.RELEASED_VALUES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -42,7 +41,7 @@ class LayersTest {
             layeredArchitecture()
                     .consideringAllDependencies()
                     .layer("launcher")
-                    .definedBy(resideInAPackage("io.jarnetes.launcher..").and(not(RELEASED_VALUES)))
+                    .definedBy("io.jarnetes.launcher..")
                     .layer("challenges")
                     .definedBy("io.jarnetes.challenges..")
                     .layer("console")
@@ -54,7 +53,7 @@ class LayersTest {
                     .layer("host")
                     .definedBy("io.jarnetes.testhost..")
                     .layer("cluster")
-                    .definedBy(resideInAPackage("io.jarnetes.cluster..").or(RELEASED_VALUES))
+                    .definedBy("io.jarnetes.cluster..")
                     .whereLayer("launcher")
                     .mayNotBeAccessedByAnyLayer()
                     .whereLayer("challenges")

@@ -63,7 +63,7 @@ class LinksTest {
 
     @Test
     void generatedFoldersAreSkipped() throws IOException {
-        write("cluster/jarnetes.properties", "");
+        write("cluster/jarnetes.json", "");
         for (String name : new String[] {"a/target", "node_modules", ".cache", "cluster", ".ci"}) {
             write(name + "/page.md", "");
         }

@@ -103,7 +103,7 @@ class ImageScriptsTest {
                 }
                 cluster() { # NAME: one whose volume is gone
                   mkdir -p logs join pki etcd-1
-                  echo $1 | tee logs/.volume join/token pki/key etcd-1/data .hidden > jarnetes.properties
+                  echo $1 | tee logs/.volume join/token pki/key etcd-1/data .hidden > jarnetes.json
                 }
                 """
                         + script);
@@ -148,7 +148,7 @@ class ImageScriptsTest {
                         echo $((kills > 5)) $(find . -type f ! -path ./logs/.volume | sort)
                         """);
         assertThat(output.replace("./snapshots/before-start-over-1/", "+"))
-                .isEqualTo("1 +.hidden +etcd-1/data +jarnetes.properties +join/token +pki/key\n");
+                .isEqualTo("1 +.hidden +etcd-1/data +jarnetes.json +join/token +pki/key\n");
     }
 
     /** Podman mounts a file of root into every container. */

@@ -3,33 +3,33 @@ package io.jarnetes.inspect.snapshot;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.cluster.components.CommandLines;
-import io.jarnetes.cluster.components.ControlClient;
-import io.jarnetes.cluster.components.ControlPort;
 import io.jarnetes.cluster.components.EtcdAccess;
 import io.jarnetes.cluster.components.Subprogram;
+import io.jarnetes.cluster.control.ControlClient;
+import io.jarnetes.cluster.control.Request;
 import io.jarnetes.cluster.directory.Copies;
 import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.DirectoryLock;
 import io.jarnetes.cluster.directory.LastRestore;
 import io.jarnetes.cluster.directory.MemberData;
-import io.jarnetes.cluster.directory.MemberFile;
-import io.jarnetes.cluster.directory.MemberList;
 import io.jarnetes.cluster.directory.Policy;
 import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.cluster.directory.Staging;
-import io.jarnetes.cluster.directory.StatusFile;
+import io.jarnetes.cluster.directory.StateFile;
 import io.jarnetes.cluster.directory.Swap;
 import io.jarnetes.cluster.directory.TemporaryFolder;
 import io.jarnetes.cluster.observe.ObservedMember;
 import io.jarnetes.cluster.observe.Observer;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.state.ClusterState;
+import io.jarnetes.cluster.state.ComponentStatus;
+import io.jarnetes.cluster.state.MemberList;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram;
 import io.jarnetes.etcd.ctl.text.Humanize;
 import io.jarnetes.inspect.backup.Backup;
 import io.jarnetes.inspect.backup.BackupFile;
 import io.jarnetes.inspect.backup.Steps;
-import io.jarnetes.launcher.ComponentStatus;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -50,7 +50,7 @@ public final class ClusterSnapshots {
     private final Policy policy;
     private final Invocation invocation;
     private final Remembered remembered;
-    private final UpOptions options;
+    private final ClusterSpec options;
     private final CommandLines lines;
     private final EncryptionKeys keys;
     private final boolean runs;
@@ -64,7 +64,7 @@ public final class ClusterSnapshots {
         this.invocation = invocation;
         this.remembered = remembered;
         this.options = remembered.lastStart();
-        this.lines = CommandLines.ofLastStart(dir, remembered);
+        this.lines = CommandLines.ofLastStart(dir);
         this.keys = new EncryptionKeys(dir, remembered);
         this.runs = DirectoryLock.isHeld(dir);
         if (!runs && new Swap(dir).isPending()) {
@@ -150,14 +150,15 @@ public final class ClusterSnapshots {
      */
     private boolean prefersFolders() {
         List<String> running = new ArrayList<>(lines.voters());
-        StatusFile.read(dir).stream()
+        ClusterState state = StateFile.read(dir);
+        state.statuses().stream()
                 .filter(status -> status.state() != ComponentStatus.State.RUNNING)
                 .forEach(status -> running.remove(status.name()));
-        // On a full disk, `up` can't record that a member has ended.
+        // On some full disks, `up` can't record that a member has ended.
         lines.members().stream()
                 .filter(member -> running.contains(member.name()) && hasEnded(member))
                 .forEach(member -> running.remove(member.name()));
-        long voters = lines.voters().size() + MemberFile.unstartedVoters(dir);
+        long voters = lines.voters().size() + state.members().unstartedVoters();
         return !MemberList.isQuorum(running.size(), voters)
                 && lines.members().stream()
                         .filter(member -> running.contains(member.name()))
@@ -252,7 +253,7 @@ public final class ClusterSnapshots {
             }
             if (up != null) {
                 invocation.out().println("restarting the control plane on the restored data");
-                up.send(ControlPort.RESTORE, List.of(staging.name()));
+                up.send(new Request.Restore(staging.name()));
             } else {
                 try (DataDirectory _ = DataDirectory.open(dir)) {
                     new Swap(dir).run(staging.name());

@@ -5,10 +5,10 @@ import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import io.jarnetes.cluster.components.CommandLines;
 import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.cluster.keys.EncryptionFiles;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.etcd.ctl.reader.Pair;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
 import io.jarnetes.inspect.backup.Backup;
-import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.os.Platform;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -61,7 +61,7 @@ public final class EncryptionKeys {
     /** Whether a backup is a present member's folder, or a part of it. */
     boolean belongTo(Path source) {
         Path path = source.toAbsolutePath().normalize();
-        return CommandLines.ofLastStart(dir, Remembered.read(dir)).members().stream()
+        return CommandLines.ofLastStart(dir).members().stream()
                 .anyMatch(
                         member -> path.equals(member.folder()) || path.startsWith(member.files()));
     }

@@ -5,7 +5,7 @@ import io.jarnetes.cluster.components.CommandLines;
 import io.jarnetes.cluster.components.Subprogram;
 import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.MemberData;
-import io.jarnetes.cluster.directory.MemberFile;
+import io.jarnetes.cluster.directory.MemberFolders;
 import io.jarnetes.cluster.directory.Staging;
 import io.jarnetes.cluster.directory.Swap;
 import io.jarnetes.etcd.ctl.etcdutl.EtcdutlProgram;
@@ -70,7 +70,7 @@ record RestoredMembers(Path dir, String name) {
                 EncryptionKeys.copy(keys, fresh.resolve(Swap.KEYS));
             }
             // The folder of a removed member would seem newer than the restored ones.
-            for (Path folder : MemberFile.folders(dir)) {
+            for (Path folder : MemberFolders.in(dir)) {
                 if (!Files.exists(fresh.resolve(folder.getFileName()))) {
                     Files.createFile(fresh.resolve(folder.getFileName() + Swap.GONE));
                 }

@@ -10,7 +10,9 @@ import io.jarnetes.cluster.directory.LastRestore;
 import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.cluster.directory.Staging;
 import io.jarnetes.cluster.directory.Swap;
+import io.jarnetes.cluster.spec.ClusterSpec;
 import io.jarnetes.cluster.text.ShellSyntax;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.cluster.up.InitialData;
 import io.jarnetes.etcd.ctl.reader.SnapshotReader;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
@@ -18,8 +20,6 @@ import io.jarnetes.etcd.storage.backend.Backend;
 import io.jarnetes.inspect.backup.Backup;
 import io.jarnetes.inspect.backup.Steps;
 import io.jarnetes.inspect.values.Prefixes;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -66,11 +66,27 @@ public final class SavedCluster implements InitialData {
     }
 
     /** The options of a new cluster, for flags that aren't given. */
-    public UpOptions over(UpOptions usual) {
+    public ClusterSpec over(ClusterSpec usual) {
         return settings == null
                 ? usual
                 : usual.withMembers(settings.members())
                         .withNodes(settings.workers() ? usual.nodes() : settings.nodes());
+    }
+
+    @Override
+    public String source() {
+        return Backup.isStream(source)
+                ? Backup.STANDARD_INPUT
+                : source.toAbsolutePath().normalize().toString();
+    }
+
+    /** The backup may come from anybody, so only a plain path becomes a flag. */
+    @Override
+    public Optional<String> etcdPrefix() {
+        List<String> clusters = Prefixes.find(backup.store(), 0);
+        return clusters.stream()
+                .filter(prefix -> clusters.size() == 1 && prefix.matches("(/[\\w.-]+)+"))
+                .findFirst();
     }
 
     @Override
@@ -91,7 +107,8 @@ public final class SavedCluster implements InitialData {
     @Override
     public Optional<String> fill(Path dir) {
         List<String> clusters = Prefixes.find(backup.store(), 0);
-        if (clusters.size() > 1 && !namesPrefix(Remembered.read(dir).lastStart())) {
+        if (clusters.size() > 1
+                && !ExtraArgs.namesEtcdPrefix(Remembered.read(dir).lastStart().components())) {
             throw chooseCluster("holds several clusters", clusters);
         }
         EncryptionKeys keys = new EncryptionKeys(dir, Remembered.read(dir));
@@ -125,7 +142,7 @@ public final class SavedCluster implements InitialData {
                                     bump,
                                     clearedAlarms().isPresent(),
                                     keys,
-                                    CommandLines.ofLastStart(dir, remembered),
+                                    CommandLines.ofLastStart(dir),
                                     invocation);
             record(revision, database, remembered)
                     .write(dir.resolve(staging.name()).resolve(Swap.NEW));
@@ -200,10 +217,6 @@ public final class SavedCluster implements InitialData {
         return backup.store().position().revision();
     }
 
-    private static boolean namesPrefix(UpOptions options) {
-        return new ExtraArgs(options.components(), "kube-apiserver").has("etcd-prefix");
-    }
-
     private List<String> otherClusters(String prefix) {
         return Prefixes.find(backup.store(), 0).stream()
                 .filter(each -> !each.equals(prefix))
@@ -217,7 +230,7 @@ public final class SavedCluster implements InitialData {
                         .formatted(source, problem, Prefixes.text(prefixes)));
     }
 
-    private void requireFits(UpOptions options) {
+    private void requireFits(ClusterSpec options) {
         String prefix = ExtraArgs.etcdPrefix(options.components());
         List<String> others = otherClusters(prefix);
         if (backup.store().get(prefix + "/namespaces/default", 0) == null) {

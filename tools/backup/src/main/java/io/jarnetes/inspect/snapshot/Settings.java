@@ -1,7 +1,7 @@
 package io.jarnetes.inspect.snapshot;
 
+import io.jarnetes.cluster.spec.ClusterSpec;
 import io.jarnetes.inspect.backup.BackupFile;
-import io.jarnetes.launcher.UpOptions;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -42,7 +42,7 @@ public record Settings(
                             Boolean.parseBoolean(values.getProperty("workers")),
                             identity.matches("[\\w.-]{1,300}") ? identity : "");
             if (settings.members < 1
-                    || settings.members > UpOptions.MOST_MEMBERS
+                    || settings.members > ClusterSpec.MOST_MEMBERS
                     || settings.nodes < 0) {
                 throw new IOException(ENTRY + " has an impossible number of members or nodes");
             }

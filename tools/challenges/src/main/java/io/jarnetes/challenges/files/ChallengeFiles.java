@@ -5,11 +5,9 @@ import io.jarnetes.cluster.directory.DirectoryLock;
 import io.jarnetes.cluster.directory.LockHolder;
 import io.jarnetes.cluster.directory.Logs;
 import io.jarnetes.cluster.directory.Remembered;
+import io.jarnetes.cluster.spec.ClusterSpec;
 import io.jarnetes.cluster.text.ShellSyntax;
-import io.jarnetes.cluster.up.Detached;
-import io.jarnetes.cluster.up.StartOutcome;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.os.Folders;
 import io.jarnetes.os.Platform;
 import java.io.File;
@@ -103,7 +101,7 @@ public final class ChallengeFiles {
                     "%s %s; choose another --data-dir"
                             .formatted(
                                     dataDir,
-                                    Files.exists(dataDir.resolve(Remembered.FILE))
+                                    Remembered.existsIn(dataDir)
                                             ? "holds a cluster that is not a challenge"
                                             : "is neither an empty directory nor a challenge's"));
         }
@@ -124,7 +122,7 @@ public final class ChallengeFiles {
     }
 
     /** The options and ports of the last start, even if its cluster has been removed. */
-    public static Optional<UpOptions> lastStart(Path dataDir) {
+    public static Optional<ClusterSpec> lastStart(Path dataDir) {
         try {
             return Stream.of(dataDir, folder(dataDir))
                     .map(Remembered::read)
@@ -184,9 +182,7 @@ public final class ChallengeFiles {
                                     dataDir.resolve(LockHolder.FILE),
                                     DataDirectory.snapshots(dataDir),
                                     new Logs(DataDirectory.logs(dataDir)).file("up")));
-            if (Detached.isThisProcess()) {
-                kept.add(StartOutcome.file(dataDir));
-            }
+
             // One of the launchers may be running this reset.
             for (String program : PROGRAMS) {
                 kept.add(programs(dataDir).resolve(program));

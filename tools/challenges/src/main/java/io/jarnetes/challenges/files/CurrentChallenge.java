@@ -94,7 +94,7 @@ public record CurrentChallenge(Path root) {
      * @throws IOException also if the disk has no links
      */
     public void moveTo(Path dir, Launchers launchers) throws IOException {
-        if (Files.exists(root.resolve(Remembered.FILE))) {
+        if (Remembered.existsIn(root)) {
             throw new IOException(root + " is the data directory of another cluster");
         }
         if (Files.exists(link()) && link().toRealPath().endsWith(Manifests.LINK)) {

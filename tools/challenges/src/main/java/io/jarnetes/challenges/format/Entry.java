@@ -1,7 +1,7 @@
 package io.jarnetes.challenges.format;
 
 import io.jarnetes.base.yaml.YamlValue;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.text.UserException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.jarnetes.challenges.format;
 
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.console.lessons.Language;
-import io.jarnetes.launcher.text.UserException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

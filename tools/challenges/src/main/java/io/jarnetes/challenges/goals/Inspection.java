@@ -2,12 +2,14 @@ package io.jarnetes.challenges.goals;
 
 import io.jarnetes.base.Load;
 import io.jarnetes.challenges.format.Text;
-import io.jarnetes.cluster.directory.StatusFile;
+import io.jarnetes.cluster.directory.StateFile;
 import io.jarnetes.cluster.keys.ClusterPki;
 import io.jarnetes.cluster.manifests.Manifests;
 import io.jarnetes.cluster.network.Answer;
 import io.jarnetes.cluster.network.ApiProbe;
 import io.jarnetes.cluster.observe.Observer;
+import io.jarnetes.cluster.state.ComponentStatus;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.cluster.timeout.ProgressTimeout;
 import io.jarnetes.cluster.timeout.StopSignal;
 import io.jarnetes.etcd.ctl.client.ClientException;
@@ -15,8 +17,6 @@ import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
-import io.jarnetes.launcher.ComponentStatus;
-import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.pki.PkiException;
 import io.jarnetes.text.pem.TlsException;
 import java.nio.file.Path;
@@ -58,9 +58,9 @@ final class Inspection implements AutoCloseable {
         this.dir = dir;
         this.baseline = baseline;
         this.observer = Observer.of(dir, Load.stretch(REQUEST_LIMIT));
-        this.pki = new ClusterPki(observer.options(), observer.lines());
+        this.pki = new ClusterPki(observer.lines());
         this.manifests = new Manifests(dir);
-        this.statuses = StatusFile.read(dir);
+        this.statuses = StateFile.read(dir).statuses();
     }
 
     /** For each rule, why it doesn't hold. */

@@ -141,7 +141,8 @@ record ReadyCheck(Inspection cluster, ObjectRef name, KubeObject object, int rep
             throw new Unmet(Shortfall.STALE.text(name), failure.get().certain);
         }
         Shortfall.STALE.failUnless(
-                ExtraArgs.enablesController(cluster.pki.options().components(), controller), name);
+                ExtraArgs.enablesController(cluster.observer.options().components(), controller),
+                name);
     }
 
     private Stream<Pod> livePods(LabelSelector selector) {

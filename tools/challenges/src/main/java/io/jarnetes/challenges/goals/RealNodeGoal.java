@@ -2,7 +2,6 @@ package io.jarnetes.challenges.goals;
 
 import io.jarnetes.challenges.format.Text;
 import io.jarnetes.cluster.components.CommandLines;
-import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.cluster.manifests.Manifests;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,8 +24,7 @@ public final class RealNodeGoal {
         if (!outcomes.stream().allMatch(Outcome::met)) {
             return outcomes;
         }
-        List<CommandLines.Member> members =
-                CommandLines.ofLastStart(dir, Remembered.read(dir)).members();
+        List<CommandLines.Member> members = CommandLines.ofLastStart(dir).members();
         Manifests manifests = new Manifests(dir.toAbsolutePath().normalize());
         List<Outcome> all = new ArrayList<>(outcomes);
         members.stream()

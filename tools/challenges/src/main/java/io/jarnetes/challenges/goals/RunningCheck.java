@@ -78,7 +78,7 @@ record RunningCheck(String name) implements Rule {
 
     private void elected(Inspection cluster) {
         Launch launch = Launch.last(cluster.dir, name);
-        boolean elects = cluster.pki.options().components().holdsLease(name);
+        boolean elects = cluster.observer.options().components().holdsLease(name);
         var _ = cluster.uid();
         Shortfall.NOT_WORKING.failUnless(
                 elects ? leads(cluster, launch.time()) : cluster.observer.healthz(name).ok(), name);

@@ -5,8 +5,8 @@ import io.jarnetes.base.flags.Flags;
 import io.jarnetes.challenges.Challenge;
 import io.jarnetes.challenges.files.ChallengeFiles;
 import io.jarnetes.cluster.directory.Ports;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.text.UserException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ public final class ChallengeOptions {
      *
      * @param asked what the flags would mean for another directory
      */
-    public static UpOptions prepare(UpOptions asked, Flags flags) throws IOException {
+    public static ClusterSpec prepare(ClusterSpec asked, Flags flags) throws IOException {
         Path dir = asked.dataDir();
         List<String> given = flags.all().stream().filter(Flag::changed).map(Flag::name).toList();
         for (String flag : given) {
@@ -46,8 +46,8 @@ public final class ChallengeOptions {
         if (!ChallengeFiles.isBuilt(dir)) {
             ChallengeFiles.removeCluster(dir);
         }
-        UpOptions options = challenge.cluster().over(asked);
-        UpOptions ports = choosePorts(options, given.contains(EPHEMERAL));
+        ClusterSpec options = challenge.cluster().over(asked);
+        ClusterSpec ports = choosePorts(options, given.contains(EPHEMERAL));
         // The flag may have further ports, for members that the student adds.
         List<Integer> clients =
                 given.contains(CLIENTS) ? asked.etcdClientPorts() : clientPorts(ports, options);
@@ -58,16 +58,16 @@ public final class ChallengeOptions {
      * Prefers the last ports, which connected shells know. It takes a whole set or none, because a
      * free port among taken ones may belong to a stopped component of another cluster.
      */
-    private static UpOptions choosePorts(UpOptions asked, boolean ephemeral) {
+    private static ClusterSpec choosePorts(ClusterSpec asked, boolean ephemeral) {
         Path dir = asked.dataDir();
-        int usual = UpOptions.usual(dir).apiserverPort();
+        int usual = ClusterSpec.usual(dir).apiserverPort();
         return ChallengeFiles.lastStart(dir)
                 .filter(last -> !ephemeral || last.apiserverPort() != usual)
                 .filter(ChallengeOptions::areFree)
-                .orElseGet(() -> areFree(asked) ? asked : UpOptions.ephemeral(dir));
+                .orElseGet(() -> areFree(asked) ? asked : ClusterSpec.ephemeral(dir));
     }
 
-    private static boolean areFree(UpOptions set) {
+    private static boolean areFree(ClusterSpec set) {
         return Stream.concat(
                         Stream.of(
                                 set.apiserverPort(),
@@ -77,7 +77,7 @@ public final class ChallengeOptions {
                 .allMatch(port -> port == 0 || Ports.isFree(set.bindAddress(), port));
     }
 
-    private static List<Integer> clientPorts(UpOptions ports, UpOptions asked) {
+    private static List<Integer> clientPorts(ClusterSpec ports, ClusterSpec asked) {
         List<Integer> clients = new ArrayList<>(ports.etcdClientPorts());
         while (!clients.isEmpty() && clients.size() < asked.members()) {
             clients.add(0);
@@ -85,25 +85,15 @@ public final class ChallengeOptions {
         return clients;
     }
 
-    private static UpOptions withPorts(
-            UpOptions asked, UpOptions ports, List<Integer> clients, List<String> given) {
-        return new UpOptions(
-                asked.dataDir(),
-                asked.members(),
-                asked.nodes(),
-                asked.bindAddress(),
-                (given.contains(APISERVER) ? asked : ports).apiserverPort(),
-                clients,
-                // Peer ports stay for good, and the next challenge would take the usual ones.
-                given.contains(PEERS) ? asked.etcdPeerPorts() : List.of(),
-                ports.controllerManagerPort(),
-                ports.schedulerPort(),
-                asked.insecureEtcd(),
-                asked.storageMediaType(),
-                asked.verbosity(),
-                asked.temporary(),
-                asked.sans(),
-                asked.workers(),
-                asked.components());
+    private static ClusterSpec withPorts(
+            ClusterSpec asked, ClusterSpec ports, List<Integer> clients, List<String> given) {
+        return asked.with(draft -> {
+            draft.apiserverPort = (given.contains(APISERVER) ? asked : ports).apiserverPort();
+            draft.etcdClientPorts = clients;
+            // Peer ports stay for good, and the next challenge would take the usual ones.
+            draft.etcdPeerPorts = given.contains(PEERS) ? asked.etcdPeerPorts() : List.of();
+            draft.controllerManagerPort = ports.controllerManagerPort();
+            draft.schedulerPort = ports.schedulerPort();
+        });
     }
 }

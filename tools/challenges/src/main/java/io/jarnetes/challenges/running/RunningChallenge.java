@@ -12,33 +12,31 @@ import io.jarnetes.challenges.goals.RealNodeGoal;
 import io.jarnetes.challenges.setup.Stage;
 import io.jarnetes.cluster.components.Activities;
 import io.jarnetes.cluster.components.CommandLines;
+import io.jarnetes.cluster.control.Request;
 import io.jarnetes.cluster.directory.DataDirectory;
+import io.jarnetes.cluster.directory.StateFile;
 import io.jarnetes.cluster.text.ShellSyntax;
-import io.jarnetes.cluster.up.ClusterParts;
+import io.jarnetes.cluster.text.StartProgress;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.cluster.up.Extension;
 import io.jarnetes.cluster.up.FirstWrites;
 import io.jarnetes.cluster.up.ReadyWait;
 import io.jarnetes.cluster.up.RunningCluster;
 import io.jarnetes.console.http.Feature;
-import io.jarnetes.launcher.Progress;
-import io.jarnetes.launcher.text.UserException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
 /** A challenge inside {@code up}: its set-up, and its checks for the console and for commands. */
 public final class RunningChallenge implements Extension {
 
-    public static final String CHECK = "check";
-    public static final String AWAIT_REST = "await-rest";
+    public static final Request.Ask CHECK = new Request.Ask("check");
+    public static final Request.Ask AWAIT_REST = new Request.Ask("await-rest");
 
     private static final Duration WORK_LIMIT = Duration.ofSeconds(20);
 
@@ -60,16 +58,15 @@ public final class RunningChallenge implements Extension {
                                                 .formatted(ShellSyntax.current().quoted(dir))));
     }
 
-    /** The commands that the challenge adds to the control port. */
-    public Map<String, Supplier<String>> commands() {
-        return Map.of(
-                CHECK,
-                () -> GoalLines.write(goals()),
-                AWAIT_REST,
-                () -> {
-                    restWait.run();
-                    return "";
-                });
+    @Override
+    public Optional<String> answer(String question) {
+        if (question.equals(AWAIT_REST.question())) {
+            restWait.run();
+            return Optional.of("");
+        }
+        return question.equals(CHECK.question())
+                ? Optional.of(GoalLines.write(goals()))
+                : Optional.empty();
     }
 
     @Override
@@ -84,18 +81,18 @@ public final class RunningChallenge implements Extension {
 
     @Override
     public boolean finishStart(RunningCluster cluster, CompletableFuture<Void> stop) {
-        ClusterParts parts = cluster.parts();
+
         Stage stage =
                 new Stage(
                         dir,
-                        parts.lines(),
-                        parts.controls(),
-                        Objects.requireNonNull(parts.staticPods()),
-                        parts.running(),
+                        cluster.lines(),
+                        cluster.control(),
+                        Objects.requireNonNull(cluster.staticPods()),
+                        cluster.programs().running(),
                         stop);
-        if (open(stage, cluster.readyWait(), cluster.launched(), parts.progress())) {
+        if (open(stage, cluster.readyWait(), cluster.launched(), cluster.progress())) {
             cluster.markReady();
-            parts.progress().notice(introduction());
+            cluster.progress().notice(introduction());
         }
         return true;
     }
@@ -104,7 +101,7 @@ public final class RunningChallenge implements Extension {
      * Breaks a new cluster once it is healthy, or lets an old one come as far as it can. Returns
      * false if it is stopped first.
      */
-    private boolean open(Stage stage, ReadyWait ready, Instant launched, Progress shown) {
+    private boolean open(Stage stage, ReadyWait ready, Instant launched, StartProgress shown) {
         CompletableFuture<Void> stop = stage.stop();
         restWait = () -> awaitRest(stage, ready, launched);
         try {
@@ -114,10 +111,10 @@ public final class RunningChallenge implements Extension {
             throw UserException.because("the shell's launchers can't be written", e);
         }
         if (ChallengeFiles.isBuilt(dir)) {
-            stage.controls().components().ready();
+            stage.control().components().ready();
             new Settling(ready, shown).await(launched, stop, stage.staticPods()::awaitMirrors);
         } else if (awaitHealthy(ready, launched, stop, shown)) {
-            stage.controls().components().ready();
+            stage.control().components().ready();
             stage.staticPods().awaitMirrors(stop);
             FirstWrites.await(stage.running(), stage.lines(), false, stop);
             challenge.setup().run(stage, challenge.goals());
@@ -129,7 +126,7 @@ public final class RunningChallenge implements Extension {
     }
 
     private boolean awaitHealthy(
-            ReadyWait ready, Instant launched, CompletableFuture<Void> stop, Progress shown) {
+            ReadyWait ready, Instant launched, CompletableFuture<Void> stop, StartProgress shown) {
         try {
             return ready.await(launched, stop, shown, ReadyWait.failWith(""));
         } catch (UserException e) {
@@ -172,7 +169,7 @@ public final class RunningChallenge implements Extension {
     /** Checks the cluster, and records a success. May take seconds. */
     private List<Outcome> goals() {
         // Until then, the set-up is unfinished, or a fault may not have shown again.
-        if (!Files.exists(DataDirectory.envFile(dir))) {
+        if (!StateFile.read(dir).phase().wasReady()) {
             return List.of();
         }
         List<Outcome> goals = challenge.goals().evaluate(dir);
@@ -191,7 +188,7 @@ public final class RunningChallenge implements Extension {
         stage.staticPods().awaitEdits();
         Activities work = new Activities(stage.running(), WORK_LIMIT);
         try {
-            new Settling(ready, Progress.silent())
+            new Settling(ready, StartProgress.silent())
                     .await(launched, stage.stop(), _ -> work.awaitRest());
         } catch (UserException _) {
             // A cluster that is broken on purpose may never come to rest. Its goals say what is

@@ -1,12 +1,12 @@
 package io.jarnetes.challenges.running;
 
-import io.jarnetes.cluster.directory.MemberFile;
-import io.jarnetes.cluster.directory.MemberList;
+import io.jarnetes.cluster.directory.StateFile;
+import io.jarnetes.cluster.state.ComponentStatus;
+import io.jarnetes.cluster.state.MemberList;
+import io.jarnetes.cluster.text.StartProgress;
 import io.jarnetes.cluster.timeout.ProgressTimeout;
 import io.jarnetes.cluster.up.ReadyWait;
 import io.jarnetes.cluster.up.StallWatch;
-import io.jarnetes.launcher.ComponentStatus;
-import io.jarnetes.launcher.Progress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  * Finds the moment at which a cluster that is broken on purpose has come as far as it can. The
  * start of a challenge ends then, because readiness may never come.
  */
-final class Settling implements Progress {
+final class Settling implements StartProgress {
 
     private static final Duration POLL = Duration.ofMillis(50);
 
@@ -41,9 +41,9 @@ final class Settling implements Progress {
     private final Set<String> passed = ConcurrentHashMap.newKeySet();
     private final Map<String, Integer> earlierRestarts = new HashMap<>();
     private final ReadyWait ready;
-    private final Progress shown;
+    private final StartProgress shown;
 
-    Settling(ReadyWait ready, Progress shown) {
+    Settling(ReadyWait ready, StartProgress shown) {
         this.ready = ready;
         this.shown = shown;
         ready.components()
@@ -106,7 +106,8 @@ final class Settling implements Progress {
         List<String> voters = ready.lines().voters();
         return MemberList.isQuorum(
                 voters.stream().filter(this::runs).count(),
-                voters.size() + MemberFile.unstartedVoters(ready.directory().path()));
+                voters.size()
+                        + StateFile.read(ready.directory().path()).members().unstartedVoters());
     }
 
     private boolean runs(String name) {

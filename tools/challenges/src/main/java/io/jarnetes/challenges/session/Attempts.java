@@ -6,7 +6,7 @@ import io.jarnetes.challenges.files.ChallengeFiles;
 import io.jarnetes.challenges.files.CurrentChallenge;
 import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.text.ShellSyntax;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.text.UserException;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.Comparator;

@@ -5,7 +5,7 @@ import io.jarnetes.challenges.Catalog;
 import io.jarnetes.challenges.files.ChallengeFiles;
 import io.jarnetes.challenges.format.Folder;
 import io.jarnetes.cluster.text.ShellSyntax;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.text.UserException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;

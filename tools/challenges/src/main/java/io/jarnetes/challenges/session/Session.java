@@ -12,21 +12,21 @@ import io.jarnetes.challenges.goals.Outcome;
 import io.jarnetes.challenges.goals.Verdict;
 import io.jarnetes.challenges.running.GoalLines;
 import io.jarnetes.challenges.running.RunningChallenge;
-import io.jarnetes.cluster.components.ControlClient;
-import io.jarnetes.cluster.directory.DataDirectory;
+import io.jarnetes.cluster.control.ControlClient;
+import io.jarnetes.cluster.control.Request;
 import io.jarnetes.cluster.directory.DirectoryLock;
 import io.jarnetes.cluster.directory.PrivateFile;
+import io.jarnetes.cluster.directory.StateFile;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.cluster.up.Detached;
 import io.jarnetes.cluster.up.UpProcess;
 import io.jarnetes.console.lessons.Language;
-import io.jarnetes.launcher.text.UserException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,7 +98,7 @@ public final class Session {
     /** Waits for a process that is starting or stopping; returns whether one runs then. */
     boolean awaitOpen(BooleanSupplier timedOut) {
         while (!timedOut.getAsBoolean() && DirectoryLock.isHeld(dir)) {
-            if (DirectoryLock.isReady(dir) && Files.exists(DataDirectory.envFile(dir))) {
+            if (StateFile.isReady(dir)) {
                 return true;
             }
             pause();
@@ -171,17 +171,17 @@ public final class Session {
 
     /** Stops the cluster in order, if it runs. */
     public void stop() {
-        UpProcess.stop(dir, ChallengePolicy.orUsual(dir));
+        UpProcess.stop(dir, ChallengePolicy.orUsual(dir), invocation.stop());
     }
 
     /** Ends the cluster at once, if it runs. */
     public void kill() {
-        UpProcess.kill(dir, ChallengePolicy.orUsual(dir));
+        UpProcess.kill(dir, ChallengePolicy.orUsual(dir), invocation.stop());
     }
 
-    private String ask(String command) {
+    private String ask(Request question) {
         return ControlClient.of(dir, ChallengePolicy.orUsual(dir), invocation, "challenge")
-                .ask(command);
+                .send(question);
     }
 
     void awaitRest() {

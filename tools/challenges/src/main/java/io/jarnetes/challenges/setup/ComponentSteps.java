@@ -1,11 +1,12 @@
 package io.jarnetes.challenges.setup;
 
 import io.jarnetes.challenges.format.Entry;
+import io.jarnetes.cluster.control.Request;
 import io.jarnetes.cluster.directory.MemberData;
-import io.jarnetes.cluster.directory.MemberSlot;
 import io.jarnetes.cluster.manifests.Manifest;
 import io.jarnetes.cluster.manifests.ManifestWriter;
 import io.jarnetes.cluster.manifests.Manifests;
+import io.jarnetes.cluster.state.MemberSlot;
 import io.jarnetes.os.Folders;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
@@ -23,10 +24,10 @@ final class ComponentSteps {
     /** Covers both meta pages of a database, whatever the machine's page size. */
     private static final int CORRUPTED_BYTES = 128 << 10;
 
-    private final ClusterSpec cluster;
+    private final InitialCluster cluster;
     private final Set<String> lost = new HashSet<>();
 
-    ComponentSteps(ClusterSpec cluster) {
+    ComponentSteps(InitialCluster cluster) {
         this.cluster = cluster;
     }
 
@@ -54,7 +55,7 @@ final class ComponentSteps {
         String name = componentOrNode(entry);
         return run -> {
             run.beforeStopping(List.of(name));
-            run.stage().controls().switches().keepStopped(name);
+            run.stage().control().switches().keepStopped(name);
         };
     }
 
@@ -64,8 +65,7 @@ final class ComponentSteps {
             return run -> run.restart(List.of(name));
         }
         return run -> {
-            run.stage().controls().switches().stop(name);
-            run.stage().controls().switches().start(name);
+            run.stage().control().execute(new Request.Restart(List.of(name)));
         };
     }
 
@@ -91,7 +91,7 @@ final class ComponentSteps {
             Manifest edited = new ManifestWriter(manifests).changeFlags(name, values, remove);
             if (name.equals("kube-apiserver") && set.containsKey(FlagRules.ETCD_SERVERS)) {
                 // It can't serve on a peer URL, and takes seconds to say so.
-                stage.controls().components().restart(List.of(name), () -> {});
+                stage.control().components().restart(List.of(name), () -> {});
             } else {
                 run.restart(List.of(name));
             }
@@ -127,7 +127,7 @@ final class ComponentSteps {
     private static Step whileStopped(String member, Step damage) {
         return run -> {
             run.beforeStopping(List.of(member));
-            run.stage().controls().components().stop(member);
+            run.stage().control().components().stop(member);
             damage.run(run);
             run.restart(List.of(member));
         };

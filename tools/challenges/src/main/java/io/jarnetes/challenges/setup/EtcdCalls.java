@@ -5,11 +5,11 @@ import io.jarnetes.cluster.observe.ObservedMember;
 import io.jarnetes.cluster.observe.Observer;
 import io.jarnetes.cluster.observe.UpstreamTexts;
 import io.jarnetes.cluster.observe.UpstreamTexts.EtcdError;
+import io.jarnetes.cluster.state.ComponentStatus.State;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.cluster.timeout.ProgressTimeout;
 import io.jarnetes.etcd.ctl.client.ClientException;
 import io.jarnetes.etcd.ctl.etcdctl.MemberReader;
-import io.jarnetes.launcher.ComponentStatus.State;
-import io.jarnetes.launcher.text.UserException;
 import java.util.List;
 import java.util.function.Consumer;
 

@@ -8,11 +8,11 @@ import io.jarnetes.cluster.components.EtcdAccess;
 import io.jarnetes.cluster.components.Subprogram;
 import io.jarnetes.cluster.directory.Ports;
 import io.jarnetes.cluster.observe.UpstreamTexts.EtcdError;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram;
 import io.jarnetes.etcd.ctl.etcdctl.MemberReader;
 import io.jarnetes.etcd.server.probe.MemberProbe;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.pki.PkiDirectory;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -31,10 +31,10 @@ final class EtcdSteps {
     /** etcd notices its size a little late, and a step may have raised the quota. */
     private static final int MOST_PUTS = 2 * LARGEST_QUOTA_BYTES / VALUE_BYTES;
 
-    private final ClusterSpec cluster;
+    private final InitialCluster cluster;
     private boolean authEnabled;
 
-    EtcdSteps(ClusterSpec cluster) {
+    EtcdSteps(InitialCluster cluster) {
         this.cluster = cluster;
     }
 
@@ -146,11 +146,11 @@ final class EtcdSteps {
             CommandLines lines = run.stage().lines();
             String url =
                     lines.peerUrl(
-                            Ports.firstFree(UpOptions.LOOPBACK, List.of(), lines.ports()::has));
+                            Ports.firstFree(ClusterSpec.LOOPBACK, List.of(), lines.ports()::has));
             List<MemberProbe> members =
                     lines.members().stream()
                             .flatMap(member ->
-                                    run.stage().controls().members().probe(member.name()).stream())
+                                    run.stage().control().members().probe(member.name()).stream())
                             .toList();
             // etcd would refuse the change until its members have been connected for 5 s.
             members.forEach(member -> member.skipReconfigCheck(true));

@@ -7,8 +7,8 @@ import io.jarnetes.cluster.directory.Swap;
 import io.jarnetes.cluster.keys.ClusterPki;
 import io.jarnetes.cluster.keys.EncryptionFiles;
 import io.jarnetes.cluster.manifests.Manifests;
-import io.jarnetes.launcher.ComponentStatus.State;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.state.ComponentStatus.State;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.pki.PkiOptions;
 import io.jarnetes.pki.Profile;
@@ -30,7 +30,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Parses the steps that change certificates, keys and other files of the data directory. */
-record FileSteps(ClusterSpec cluster) {
+record FileSteps(InitialCluster cluster) {
     private static final Duration EXPIRED_FOR = Duration.ofDays(1);
     private static final int MOST_KEYS = 10;
     private static final int KEY_BYTES = 32;

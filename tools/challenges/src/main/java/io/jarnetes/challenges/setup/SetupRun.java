@@ -4,15 +4,15 @@ import io.jarnetes.base.Load;
 import io.jarnetes.base.probe.MemberState;
 import io.jarnetes.challenges.goals.Baseline;
 import io.jarnetes.cluster.components.Activities;
-import io.jarnetes.cluster.directory.MemberSlot;
 import io.jarnetes.cluster.network.ApiProbe;
 import io.jarnetes.cluster.observe.Observer;
 import io.jarnetes.cluster.observe.UpstreamTexts;
+import io.jarnetes.cluster.state.ComponentStatus.State;
+import io.jarnetes.cluster.state.MemberSlot;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.cluster.timeout.ProgressTimeout;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
-import io.jarnetes.launcher.ComponentStatus.State;
-import io.jarnetes.launcher.text.UserException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -103,7 +103,7 @@ final class SetupRun implements AutoCloseable {
     /** Ends the components' runs, and waits until the new runs serve or fail. */
     void restart(List<String> names) {
         beforeStopping(names);
-        stage.controls().components().restart(names, () -> {});
+        stage.control().components().restart(names, () -> {});
         names.forEach(
                 name -> waits.ifPossible(() -> !stage.is(name, State.RUNNING) || hasStarted(name)));
         activities.endBackOffs();
@@ -123,11 +123,11 @@ final class SetupRun implements AutoCloseable {
             case "kube-apiserver" ->
                     stage.apiserver().isPresent()
                             ? hasBootstrapped()
-                            : stage.controls().components().lastError(name).isPresent();
+                            : stage.control().components().lastError(name).isPresent();
             case "kube-controller-manager" -> answers(stage.lines().ports().controllerManager());
             case "kube-scheduler" -> answers(stage.lines().ports().scheduler());
             default ->
-                    stage.controls()
+                    stage.control()
                             .members()
                             .probe(name)
                             .filter(member -> member.state().run() == MemberState.Run.STARTING)

@@ -3,9 +3,9 @@ package io.jarnetes.challenges.setup;
 import io.jarnetes.apiserver.server.KubeApiserver;
 import io.jarnetes.base.Program;
 import io.jarnetes.cluster.components.CommandLines;
-import io.jarnetes.cluster.components.Controls;
+import io.jarnetes.cluster.control.Control;
+import io.jarnetes.cluster.state.ComponentStatus.State;
 import io.jarnetes.cluster.staticpods.StaticPods;
-import io.jarnetes.launcher.ComponentStatus.State;
 import io.jarnetes.pki.PkiDirectory;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -23,12 +23,12 @@ import java.util.concurrent.CompletableFuture;
 public record Stage(
         Path dir,
         CommandLines lines,
-        Controls controls,
+        Control control,
         StaticPods staticPods,
         List<Program> running,
         CompletableFuture<Void> stop) {
     boolean is(String component, State state) {
-        return controls.components().statuses().stream()
+        return control.components().statuses().stream()
                 .anyMatch(each -> each.name().equals(component) && each.state() == state);
     }
 

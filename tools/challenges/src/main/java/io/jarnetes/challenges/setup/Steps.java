@@ -5,7 +5,7 @@ import io.jarnetes.challenges.format.Entry;
 import io.jarnetes.challenges.format.Folder;
 import io.jarnetes.challenges.goals.Baseline;
 import io.jarnetes.challenges.goals.Goals;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.text.UserException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,7 @@ public final class Steps {
     /**
      * @throws UserException with the file and line of the first mistake
      */
-    public static Steps parse(Entry setup, Folder folder, ClusterSpec cluster) {
+    public static Steps parse(Entry setup, Folder folder, InitialCluster cluster) {
         if (setup.list().size() > MOST_STEPS) {
             throw setup.mistake("a set-up has at most " + MOST_STEPS + " steps");
         }

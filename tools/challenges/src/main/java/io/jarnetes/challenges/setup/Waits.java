@@ -1,7 +1,7 @@
 package io.jarnetes.challenges.setup;
 
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.cluster.timeout.ProgressTimeout;
-import io.jarnetes.launcher.text.UserException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

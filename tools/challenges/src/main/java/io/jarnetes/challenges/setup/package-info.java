@@ -1,6 +1,6 @@
 /**
- * Builds a challenge's broken cluster: {@link io.jarnetes.challenges.setup.ClusterSpec} describes
- * the healthy one, and {@link io.jarnetes.challenges.setup.Steps} damages it.
+ * Builds a challenge's broken cluster: {@link io.jarnetes.challenges.setup.InitialCluster}
+ * describes the healthy one, and {@link io.jarnetes.challenges.setup.Steps} damages it.
  *
  * <p>A challenge may come from a stranger. So its text reaches the components only as API objects,
  * values in etcd, and the flags that {@code FlagRules} allows. It names files only through {@code

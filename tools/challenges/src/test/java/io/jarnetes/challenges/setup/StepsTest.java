@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.challenges.Example;
 import io.jarnetes.challenges.format.Folder;
-import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.launcher.text.UserException;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.tests.support.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,8 +26,8 @@ class StepsTest {
         return Example.folder("mine", Map.of("challenge.yaml", yaml, "notes.txt", "text"));
     }
 
-    private static ClusterSpec cluster(String yaml) {
-        return ClusterSpec.parse(folder(yaml).yaml("challenge.yaml"));
+    private static InitialCluster cluster(String yaml) {
+        return InitialCluster.parse(folder(yaml).yaml("challenge.yaml"));
     }
 
     private static void parse(String cluster, String steps) {
@@ -174,9 +174,9 @@ class StepsTest {
 
     @Test
     void theClustersFlagsBecomeOptionsOfUp(@TempDir Path dir) {
-        UpOptions options =
+        ClusterSpec options =
                 cluster("{members: 1, nodes: 0, flags: {etcd: {key-file: '${dir}/pki/a.key'}}}")
-                        .over(UpOptions.ephemeral(dir));
+                        .over(ClusterSpec.ephemeral(dir));
         assertThat(options.members()).isEqualTo(1);
         assertThat(options.nodes()).isZero();
         assertThat(options.components().args("etcd"))

@@ -23,8 +23,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -52,10 +50,8 @@ record LiveApi(Observer observer, Policy policy) implements ApiFacts {
         return unreadable(observer.get(HealthPaths.DAMAGE).json());
     }
 
-    static List<Unreadable> unreadable(JsonNode report) {
-        if (!report.has("values")) {
-            return Trees.texts(report, "unreadable").stream().flatMap(LiveApi::released).toList();
-        }
+    private static List<Unreadable> unreadable(JsonNode report) {
+
         List<Unreadable> all = new ArrayList<>();
         for (JsonNode each : Trees.items(report, "values")) {
             boolean undecodable = Trees.text(each, "problem").equals("undecodable");
@@ -64,16 +60,6 @@ record LiveApi(Observer observer, Policy policy) implements ApiFacts {
                             Trees.text(each, "key"), undecodable, Trees.text(each, "detail")));
         }
         return all;
-    }
-
-    /** A server of an earlier release may still run, whose report has only these sentences. */
-    private static Stream<Unreadable> released(String error) {
-        return Pattern.compile("(?s)unable to (decode|transform) key \"(.*?)\": (.*)")
-                .matcher(error)
-                .results()
-                .map(parts ->
-                        new Unreadable(
-                                parts.group(2), parts.group(1).equals("decode"), parts.group(3)));
     }
 
     @Override

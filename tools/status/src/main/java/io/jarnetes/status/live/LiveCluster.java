@@ -2,14 +2,9 @@ package io.jarnetes.status.live;
 
 import io.jarnetes.cluster.components.CommandLines;
 import io.jarnetes.cluster.components.Switches;
-import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.EarlierCopies;
 import io.jarnetes.cluster.directory.ExtraArgs;
-import io.jarnetes.cluster.directory.Fault;
-import io.jarnetes.cluster.directory.FaultFile;
-import io.jarnetes.cluster.directory.LabContainer;
 import io.jarnetes.cluster.directory.Remembered;
-import io.jarnetes.cluster.directory.StatusFile;
 import io.jarnetes.cluster.keys.ClusterPki;
 import io.jarnetes.cluster.keys.EncryptionFiles;
 import io.jarnetes.cluster.manifests.Manifest;
@@ -21,8 +16,12 @@ import io.jarnetes.cluster.network.BindAddress;
 import io.jarnetes.cluster.observe.ComponentHealth;
 import io.jarnetes.cluster.observe.HealthCheck;
 import io.jarnetes.cluster.observe.Observer;
-import io.jarnetes.launcher.ComponentStatus;
-import io.jarnetes.launcher.UpOptions;
+import io.jarnetes.cluster.spec.ClusterSpec;
+import io.jarnetes.cluster.spec.Host;
+import io.jarnetes.cluster.state.ComponentEntry;
+import io.jarnetes.cluster.state.ComponentStatus;
+import io.jarnetes.cluster.state.Fault;
+import io.jarnetes.cluster.up.StartFlags;
 import io.jarnetes.node.StaticPod;
 import io.jarnetes.os.SystemError;
 import io.jarnetes.pki.PkiCheck;
@@ -48,10 +47,10 @@ record LiveCluster(Observer observer, Path dir) implements ClusterFacts {
 
     @Override
     public Setup setup() {
-        UpOptions options = observer.options();
+        ClusterSpec options = observer.options();
         return new Setup(
                 options.insecureEtcd(),
-                observer.elsewhere() || LabContainer.isIndicatedBy(System.getenv()),
+                observer.elsewhere() || options.host() == Host.LAB,
                 options.workers().enabled(),
                 options.workers().addons(),
                 Stream.of("deployment", "replicaset")
@@ -66,7 +65,7 @@ record LiveCluster(Observer observer, Path dir) implements ClusterFacts {
 
     @Override
     public boolean wasReady() {
-        return observer.once("was ready", () -> exists(DataDirectory.envFile(dir)));
+        return observer.state().phase().wasReady();
     }
 
     private List<ComponentHealth> rows() {
@@ -84,8 +83,8 @@ record LiveCluster(Observer observer, Path dir) implements ClusterFacts {
     }
 
     @Override
-    public List<StatusFile.Entry> ended() {
-        return observer.once("ended", () -> StatusFile.entries(dir)).stream()
+    public List<ComponentEntry> ended() {
+        return observer.state().components().stream()
                 .filter(entry ->
                         entry.status().state() != ComponentStatus.State.RUNNING
                                 || !entry.status().lastReason().isEmpty())
@@ -94,7 +93,7 @@ record LiveCluster(Observer observer, Path dir) implements ClusterFacts {
 
     @Override
     public Map<String, Set<Fault>> faults() {
-        return observer.once("faults", () -> FaultFile.faults(dir));
+        return observer.state().faults();
     }
 
     /** Writes, because the reported free space ignores quotas and blocks that are reserved. */
@@ -183,7 +182,7 @@ record LiveCluster(Observer observer, Path dir) implements ClusterFacts {
     }
 
     private ClusterPki pki() {
-        return new ClusterPki(observer.options(), observer.lines());
+        return new ClusterPki(observer.lines());
     }
 
     @Override
@@ -212,7 +211,7 @@ record LiveCluster(Observer observer, Path dir) implements ClusterFacts {
 
     @Override
     public List<String> restartFlags() {
-        return observer.elsewhere() ? List.of() : Remembered.read(dir).restartFlags();
+        return StartFlags.toRepeat(Remembered.read(dir).asked(), observer.state().process());
     }
 
     @Override

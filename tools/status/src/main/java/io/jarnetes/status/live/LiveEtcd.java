@@ -5,9 +5,9 @@ import io.jarnetes.base.output.Sentence;
 import io.jarnetes.cluster.advice.DataSource;
 import io.jarnetes.cluster.components.CommandLines;
 import io.jarnetes.cluster.directory.MemberData;
-import io.jarnetes.cluster.directory.MemberFile;
+import io.jarnetes.cluster.directory.MemberFolders;
 import io.jarnetes.cluster.directory.Policy;
-import io.jarnetes.cluster.directory.StatusFile;
+import io.jarnetes.cluster.directory.StateFile;
 import io.jarnetes.cluster.keys.EncryptionFiles;
 import io.jarnetes.cluster.keys.OverwrittenValues;
 import io.jarnetes.cluster.keys.UnreadableValues;
@@ -17,13 +17,14 @@ import io.jarnetes.cluster.observe.ObservedMember;
 import io.jarnetes.cluster.observe.Observer;
 import io.jarnetes.cluster.observe.UpstreamTexts;
 import io.jarnetes.cluster.observe.UpstreamTexts.EtcdError;
+import io.jarnetes.cluster.state.ComponentStatus;
+import io.jarnetes.cluster.state.MemberAdvice;
 import io.jarnetes.cluster.text.EtcdRoot;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.etcd.ctl.client.ClientException;
 import io.jarnetes.etcd.ctl.etcdctl.MemberReader;
 import io.jarnetes.etcd.ctl.etcdctl.MemberReader.Status;
 import io.jarnetes.inspect.snapshot.DataSources;
-import io.jarnetes.launcher.ComponentStatus;
-import io.jarnetes.launcher.text.UserException;
 import io.jarnetes.status.EtcdFacts;
 import io.jarnetes.text.pem.TlsException;
 import java.io.IOException;
@@ -73,8 +74,10 @@ record LiveEtcd(Observer observer, Path dir, boolean outside, DataSources copies
     }
 
     @Override
-    public List<MemberFile.Advice> unstarted() {
-        return MemberFile.unstarted(dir);
+    public List<MemberAdvice> unstarted() {
+        return observer.state().members().unstarted().stream()
+                .map(advice -> MemberFolders.clearing(dir, advice))
+                .toList();
     }
 
     @Override
@@ -258,7 +261,7 @@ record LiveEtcd(Observer observer, Path dir, boolean outside, DataSources copies
     }
 
     private boolean hasEnded(String member) {
-        return StatusFile.read(dir).stream()
+        return StateFile.read(dir).statuses().stream()
                 .anyMatch(status ->
                         status.name().equals(member)
                                 && status.state() != ComponentStatus.State.RUNNING);

@@ -18,12 +18,12 @@ record DamageReport(Storage storage, Seeder seeder, Hooks hooks, boolean rbac) {
 
     ObjectNode tree() {
         ObjectNode report = Trees.object();
-        ArrayNode unreadable = report.putArray("unreadable");
+        boolean allReadable = true;
         ArrayNode values = report.putArray("values");
         report.put("secretsRead", hooks.secretsRead());
         for (Storage.Resource resource : storage.resources()) {
             for (StorageException error : resource.lister().unreadable(MOST_UNREADABLE)) {
-                unreadable.add(error.getMessage());
+                allReadable = false;
                 if (error instanceof UnreadableValueException e) {
                     values.addObject()
                             .put("key", e.key())
@@ -33,7 +33,7 @@ record DamageReport(Storage storage, Seeder seeder, Hooks hooks, boolean rbac) {
             }
         }
         // The policy itself may be among the unreadable values.
-        if (rbac && hooks.finished(Hooks.RBAC) && unreadable.isEmpty()) {
+        if (rbac && hooks.finished(Hooks.RBAC) && allReadable) {
             RbacBootstrap policy = new RbacBootstrap(seeder);
             report.putArray("rbac").addAll(policy.damaged());
             policy.missingRoles().forEach(report.putArray("missingRoles")::add);

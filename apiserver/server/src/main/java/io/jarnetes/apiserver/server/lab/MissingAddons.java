@@ -101,6 +101,7 @@ public record MissingAddons(
                     write.group().equals("resource.k8s.io")
                             ? deviceClass(object)
                             : Optional.empty();
+            case "nodes" -> node(write);
             case "csidrivers" ->
                     needsWorkers(
                             write.group().equals("storage.k8s.io"), "this CSI driver isn't run");
@@ -110,6 +111,17 @@ public record MissingAddons(
                             "no controller acts on this autoscaler");
             default -> Optional.empty();
         };
+    }
+
+    /** A kubelet registers its own Node, and so do the simulated ones. */
+    private Optional<Warning> node(AdmissionAttributes write) {
+        return simulated
+                        && write.group().isEmpty()
+                        && !write.user().name().equals("system:node:" + write.name())
+                ? Optional.of(
+                        new Warning(
+                                "nothing runs this Node, so Pods that are scheduled there stay Pending; `up --nodes` adds simulated nodes"))
+                : Optional.empty();
     }
 
     /** A Pod that asks for this resource is only told that no node has enough of it. */

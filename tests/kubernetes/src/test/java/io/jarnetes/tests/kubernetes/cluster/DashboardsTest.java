@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.cluster.network.ApiProbe;
+import io.jarnetes.cluster.spec.ClusterSpec;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.launcher.ControlPlane;
 import io.jarnetes.launcher.Progress;
@@ -70,7 +71,7 @@ class DashboardsTest {
                             member.get("/metrics")
                                     .orElseThrow()
                                     .contains("_round_trip_time_seconds_bucket{"));
-            UpOptions running = Remembered.read(options.dataDir()).lastStart();
+            ClusterSpec running = Remembered.read(options.spec().dataDir()).lastStart();
             Tools tools = Tools.ofUp(cluster.kubeconfig());
             tools.ok("kubectl run web --image=web");
             Eventually.until(

@@ -13,6 +13,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
+import io.jarnetes.cluster.spec.ClusterSpec;
 import io.jarnetes.etcd.proto.etcdserverpb.RpcProto;
 import io.jarnetes.etcd.proto.v3electionpb.V3ElectionProto;
 import io.jarnetes.etcd.proto.v3lockpb.V3LockProto;
@@ -71,8 +72,11 @@ class MissingApiTest {
     @BeforeAll
     static void up() {
         GRPC.setLevel(Level.OFF);
-        UpOptions ephemeral = UpOptions.ephemeral(dir.resolve("data")).withMembers(1).withNodes(1);
-        cluster = ControlPlane.start(ephemeral.withInsecureEtcd(), Progress.silent());
+        ClusterSpec spec = ClusterSpec.ephemeral(dir.resolve("data")).withMembers(1).withNodes(1);
+        cluster =
+                ControlPlane.start(
+                        new UpOptions(spec.with(draft -> draft.insecureEtcd = true)),
+                        Progress.silent());
         tools = Tools.ofUp(cluster.kubeconfig());
         tools.ok("kubectl run p --image=p");
         tools.until("kubectl get pod p -o jsonpath={.status.podIP}", text -> !text.isEmpty());

@@ -6,6 +6,7 @@ import static io.jarnetes.tests.kubernetes.exchange.UpstreamProgram.SCHEDULER;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.cluster.spec.ClusterSpec;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.launcher.ControlPlane;
 import io.jarnetes.launcher.Progress;
@@ -53,18 +54,9 @@ final class MixedCluster implements AutoCloseable {
         kubectl = "kubectl --cache-dir=" + dir.resolve("cache") + " ";
         UpOptions options =
                 new UpOptions(
-                        data,
-                        1,
-                        2,
-                        UpOptions.LOOPBACK,
-                        0,
-                        List.of(),
-                        List.of(),
-                        0,
-                        0,
-                        false,
-                        storageMediaType,
-                        0);
+                        ClusterSpec.ephemeral(data)
+                                .withMembers(1)
+                                .with(draft -> draft.storageMediaType = storageMediaType));
         // These tests compare stored objects, so a Pod must not depend on those that they delete.
         ours =
                 ControlPlane.start(

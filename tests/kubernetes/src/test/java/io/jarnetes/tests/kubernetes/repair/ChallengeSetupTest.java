@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -86,7 +87,7 @@ class ChallengeSetupTest {
 
     @AfterEach
     void kill() {
-        UpProcess.kill(home.resolve("data"), Policy.USUAL);
+        UpProcess.kill(home.resolve("data"), Policy.USUAL, new CompletableFuture<>());
     }
 
     private void objects() throws IOException {
@@ -224,7 +225,7 @@ class ChallengeSetupTest {
         await("etcdctl alarm list", "NOSPACE");
         await("etcdctl get x --rev=1", "compacted");
         await("etcdctl get /cache/ --prefix --keys-only", "/cache/1\\s+/cache/2\\s*\\z");
-        await("cat jarnetes.status", "etcd-3.*(FAILED|WAITING)");
+        await("jq -c '.components[].status' jarnetes.state", "etcd-3.*(FAILED|WAITING)");
     }
 
     private void write(String file, String text) throws IOException {

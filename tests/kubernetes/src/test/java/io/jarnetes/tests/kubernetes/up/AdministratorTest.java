@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.base.Program;
 import io.jarnetes.cluster.directory.Remembered;
+import io.jarnetes.cluster.directory.StateFile;
 import io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram;
 import io.jarnetes.launcher.Commands;
 import io.jarnetes.launcher.cli.MemberCommand;
@@ -149,7 +150,7 @@ class AdministratorTest {
     @Test
     @Order(1)
     void theClusterHasLeftTheTerminalAndIsStartedOnlyOnce() throws IOException {
-        long pid = Remembered.read(data).process().pid();
+        long pid = StateFile.read(data).process().pid();
         assertThat(tools.ok("ps -o sid= -p " + pid).strip()).isEqualTo(String.valueOf(pid));
         assertThat(tools.ok("ps -ww -o args= -p " + pid)).contains("-XX:TieredStopAtLevel=1");
         assertThat(up(1)).contains("is in use by a running jarnetes");
@@ -304,7 +305,7 @@ class AdministratorTest {
                 .isEqualTo("kept");
         assertThat(Files.mismatch(copy.resolve("pki/ca.crt"), data.resolve("pki/ca.crt")))
                 .isNotNegative();
-        assertThat(Remembered.read(copy).usualNodes()).isEqualTo(3);
+        assertThat(Remembered.read(copy).usual().nodes()).isEqualTo(3);
 
         Commands.run(new StopCommand(), "--data-dir=" + copy);
         assertThat(

@@ -3,6 +3,10 @@ package io.jarnetes.tests.kubernetes.up;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.base.probe.MemberAction;
+import io.jarnetes.cluster.control.Request;
+import io.jarnetes.cluster.directory.StateFile;
+import io.jarnetes.cluster.text.RecordJson;
 import io.jarnetes.launcher.Commands;
 import io.jarnetes.launcher.cli.MemberCommand;
 import io.jarnetes.launcher.cli.StatusCommand;
@@ -257,11 +261,10 @@ class MemberFaultsTest {
                 .hasMessageEndingWith("the members are etcd-1, etcd-2, etcd-3");
         assertThatThrownBy(() -> member("kill")).hasMessageStartingWith("name a member");
         assertThatThrownBy(() -> act("explode", leader)).hasMessageContaining("there is no action");
-        URI port =
-                URI.create(
-                        "http://127.0.0.1:"
-                                + Files.readAllLines(data.resolve("jarnetes.control")).getFirst());
-        byte[] kill = "kill\netcd-1".getBytes(StandardCharsets.UTF_8);
+        URI port = URI.create("http://127.0.0.1:" + StateFile.read(data).access().controlPort());
+        byte[] kill =
+                RecordJson.MAPPER.writeValueAsBytes(
+                        new Request.Act(MemberAction.KILL, List.of("etcd-1")));
         assertThat(
                         client.send(
                                         "POST",
@@ -272,7 +275,7 @@ class MemberFaultsTest {
                                 .status())
                 .isEqualTo(401);
         assertThat(field("etcd-1", "state")).isEqualTo("running");
-        for (String file : List.of("jarnetes.control", "console.url", "console.token")) {
+        for (String file : List.of("jarnetes.state", "console.url", "console.token")) {
             assertThat(Files.getPosixFilePermissions(data.resolve(file)))
                     .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         }

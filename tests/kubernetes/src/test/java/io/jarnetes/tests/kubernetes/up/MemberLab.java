@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.jarnetes.base.Program;
-import io.jarnetes.cluster.directory.MemberFile;
 import io.jarnetes.cluster.directory.Remembered;
+import io.jarnetes.cluster.directory.StateFile;
 import io.jarnetes.launcher.Commands;
 import io.jarnetes.launcher.cli.MemberCommand;
 import io.jarnetes.launcher.cli.SnapshotCommand;
@@ -62,8 +62,7 @@ final class MemberLab implements AutoCloseable {
         up.kill();
         up.await(60);
         up.close();
-        Files.deleteIfExists(data.resolve("jarnetes.env"));
-        Files.deleteIfExists(data.resolve("jarnetes.unready"));
+
         up = Jar.start(home, words);
         Eventually.until("the variables", () -> !tools().variables().isEmpty());
     }
@@ -74,11 +73,8 @@ final class MemberLab implements AutoCloseable {
     }
 
     Tools tools() throws IOException {
-        try {
-            return Tools.ofEnv(Files.readString(data.resolve("jarnetes.unready")));
-        } catch (IOException e) {
-            return Tools.ofEnv(Files.readString(data.resolve("jarnetes.env")));
-        }
+        return Tools.ofEnv(
+                StateFile.live(data).map(state -> state.access().variables()).orElse(""));
     }
 
     String run(Program command, String... args) throws Exception {
@@ -111,7 +107,8 @@ final class MemberLab implements AutoCloseable {
     }
 
     private List<Object> recordedMembers() {
-        return List.of(Remembered.read(data).slots(), MemberFile.unstarted(data).size());
+        return List.of(
+                Remembered.read(data).slots(), StateFile.read(data).members().unstarted().size());
     }
 
     /** Returns the member's ID. */

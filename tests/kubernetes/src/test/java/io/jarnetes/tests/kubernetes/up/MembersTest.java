@@ -3,7 +3,7 @@ package io.jarnetes.tests.kubernetes.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.cluster.directory.MemberData;
-import io.jarnetes.cluster.directory.MemberFile;
+import io.jarnetes.cluster.directory.MemberFolders;
 import io.jarnetes.inspect.snapshot.SnapshotFile;
 import io.jarnetes.launcher.cli.LogsCommand;
 import io.jarnetes.launcher.cli.SnapshotCommand;
@@ -81,8 +81,8 @@ class MembersTest {
         lab.expect("etcd-1", "etcd-2");
         Folders.delete(lab.data().resolve("etcd-3"));
         lab.change("add etcd-3 --peer-urls=" + url);
-        // As if the kill had come before up's own record, or an earlier release had run.
-        Files.delete(lab.data().resolve("jarnetes.members"));
+        // As if the kill had come before up's own record.
+        Files.delete(lab.data().resolve("jarnetes.state"));
         lab.crash();
         lab.expect("etcd-1", "etcd-2", "etcd-3");
     }
@@ -150,7 +150,7 @@ class MembersTest {
         lab.write();
         assertThat(lab.tools().variables().get("ETCDCTL_ENDPOINTS")).doesNotContain(",");
         lab.change("promote " + id);
-        Files.writeString(lab.data().resolve("jarnetes.members"), "damaged");
+        Files.writeString(lab.data().resolve("jarnetes.state"), "damaged");
         lab.crash();
         lab.expect("etcd-1", "etcd-4");
         lab.change("remove " + lab.id("etcd-1"));
@@ -179,11 +179,11 @@ class MembersTest {
         lab.add("etcd-3", "");
         lab.member("start", "etcd-3");
         lab.expect("etcd-2", "etcd-3");
-        Files.delete(lab.data().resolve("jarnetes.members"));
+        Files.delete(lab.data().resolve("jarnetes.state"));
         lab.crash();
         lab.expect("etcd-2", "etcd-3");
         lab.member("kill", "etcd-2", "etcd-3");
-        for (Path folder : MemberFile.folders(lab.data())) {
+        for (Path folder : MemberFolders.in(lab.data())) {
             Folders.delete(folder);
         }
         lab.crash();

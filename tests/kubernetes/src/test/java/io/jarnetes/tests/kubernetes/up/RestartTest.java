@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.cluster.observe.ComponentHealth;
 import io.jarnetes.cluster.observe.HealthCheck;
 import io.jarnetes.cluster.observe.Observer;
-import io.jarnetes.launcher.ComponentStatus.State;
+import io.jarnetes.cluster.state.ComponentStatus.State;
 import io.jarnetes.launcher.ControlPlane;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;

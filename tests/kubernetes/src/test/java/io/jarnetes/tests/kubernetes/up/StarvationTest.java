@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.cluster.network.ApiProbe;
+import io.jarnetes.cluster.spec.ClusterSpec;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.Trees;
@@ -47,7 +48,7 @@ class StarvationTest {
                         }
                         return leases.size() == 4;
                     });
-            UpOptions running = Remembered.read(dir).lastStart();
+            ClusterSpec running = Remembered.read(dir).lastStart();
             // The new client's handshake must get through, too.
             try (var _ = new BusyCarriers();
                     ApiClient client = connect(plane)) {

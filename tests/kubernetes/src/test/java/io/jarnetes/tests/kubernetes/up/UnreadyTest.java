@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.base.Program;
-import io.jarnetes.cluster.directory.Remembered;
+import io.jarnetes.cluster.directory.StateFile;
 import io.jarnetes.launcher.Commands;
 import io.jarnetes.launcher.ControlPlane;
 import io.jarnetes.launcher.Progress;
@@ -147,7 +147,7 @@ class UnreadyTest {
         stop();
         damageDatabase();
         up(1, flags);
-        ProcessHandle left = Remembered.read(data()).process().handle().orElseThrow();
+        ProcessHandle left = StateFile.read(data()).process().handle().orElseThrow();
         try {
             // Unlike a deletion, a move can't collide with a file that the process is writing.
             Files.move(data(), home.resolve("moved"));
