@@ -278,13 +278,17 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
+    /** Whether this is a first start that doesn't count yet. */
+    public synchronized boolean isUnfinished() {
+        return recorded ? remembered.unfinished().isPresent() : !found.exists();
+    }
+
     /**
      * Cleans up after a first start that failed: removes everything that it created, except logs
      * that a component has written. Files of earlier starts and of the user are never touched.
      */
     public synchronized void discard() {
-        boolean isOurs = recorded ? remembered.unfinished().isPresent() : !found.exists();
-        if (!isOurs || isGone()) {
+        if (!isUnfinished() || isGone()) {
             return;
         }
         try {
@@ -322,8 +326,13 @@ public final class DataDirectory implements AutoCloseable {
      * @param identity the holder of the saved leases; empty if it isn't known
      */
     public synchronized void adopt(String identity, int nodes, String etcdPrefix) {
-        SavedSpec.Origin origin = new SavedSpec.Origin(identity, List.of(), nodes, etcdPrefix);
-        remembered = new Remembered(dir, remembered.saved().with(Ports.NONE, origin));
+        SavedSpec.Origin origin =
+                new SavedSpec.Origin(
+                        identity.isEmpty() ? remembered.identity() : identity,
+                        remembered.peerPorts(),
+                        nodes,
+                        etcdPrefix);
+        remembered = new Remembered(dir, remembered.saved().with(remembered.ports(), origin));
     }
 
     /**
@@ -361,6 +370,11 @@ public final class DataDirectory implements AutoCloseable {
     /** Whether somebody has deleted or moved it, so that its path may be another cluster's. */
     public boolean isGone() {
         return lock.isGone();
+    }
+
+    /** Whether a new cluster has its path, and with that the names of its containers. */
+    public boolean isTakenOver() {
+        return isGone() && Remembered.existsIn(dir);
     }
 
     public static UserException unwritable(IOException e) {

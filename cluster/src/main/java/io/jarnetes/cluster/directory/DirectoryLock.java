@@ -43,7 +43,7 @@ public final class DirectoryLock implements AutoCloseable {
     private final String holderMark;
     private volatile boolean ownsState;
 
-    private DirectoryLock(Path dir, FileChannel channel) {
+    private DirectoryLock(Path dir, FileChannel channel) throws IOException {
         this.dir = dir;
         this.channel = channel;
         this.directoryKey = key(dir);
@@ -120,11 +120,16 @@ public final class DirectoryLock implements AutoCloseable {
      * people delete single files, and some shared folders renumber theirs.
      */
     boolean isGone() {
-        boolean emptied =
-                Files.notExists(dir.resolve(FILE)) && Files.notExists(dir.resolve(LockHolder.FILE));
-        return emptied
-                || (!LockHolder.mark(dir).equals(holderMark)
-                        && (!key(dir).equals(directoryKey) || hasOtherState()));
+        if (Files.notExists(dir.resolve(FILE)) && Files.notExists(dir.resolve(LockHolder.FILE))) {
+            return true;
+        }
+        try {
+            return !LockHolder.mark(dir).equals(holderMark)
+                    && (!key(dir).equals(directoryKey) || hasOtherState());
+        } catch (IOException e) {
+            // An error of the disk or the network proves nothing.
+            return false;
+        }
     }
 
     private boolean hasOtherState() {
@@ -132,12 +137,8 @@ public final class DirectoryLock implements AutoCloseable {
         return ownsState && process.pid() != 0 && !process.equals(ProcessId.current());
     }
 
-    private static String key(Path dir) {
-        try {
-            return String.valueOf(Files.readAttributes(dir, BasicFileAttributes.class).fileKey());
-        } catch (IOException e) {
-            return "";
-        }
+    private static String key(Path dir) throws IOException {
+        return String.valueOf(Files.readAttributes(dir, BasicFileAttributes.class).fileKey());
     }
 
     /** False if another process is known to have the lock. */

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +32,9 @@ import org.jspecify.annotations.Nullable;
 public final class EarlierRelease {
 
     private static final String FILE = "jarnetes.properties";
-    private static final String MEMBERS_FILE = "jarnetes.members";
-    private static final String END_FILE = "logs/up.end";
-    private static final String SLOT = "etcd-[1-9][0-9]?( [0-9]{1,5}){2} (VOTER|LEARNER|REMOVED)";
+
+    private static final Pattern SLOT =
+            Pattern.compile("(etcd-[1-9][0-9]?) ([0-9]{1,5}) ([0-9]{1,5}) (VOTER|LEARNER|REMOVED)");
 
     /** Their other files described only a running process. */
     private static final String FILES =
@@ -87,7 +90,7 @@ public final class EarlierRelease {
                     Files.delete(file);
                 }
             }
-            Files.deleteIfExists(dir.resolve(END_FILE));
+            Files.deleteIfExists(DataDirectory.logs(dir).resolve("up.end"));
             Files.delete(dir.resolve(FILE));
         }
     }
@@ -123,7 +126,7 @@ public final class EarlierRelease {
         spec.components =
                 new ComponentOptions(
                         isTrue("api-only"), args(), !text("check-pods").equals("false"));
-        spec.missingImages = flagValues("--missing-images=");
+        spec.missingImages = after("--missing-images=", "flags");
         spec.etcdClientPorts =
                 numbers("etcd-client-ports").isEmpty()
                         ? spec.etcdClientPorts
@@ -138,14 +141,14 @@ public final class EarlierRelease {
                         !changed.isEmpty(),
                         spec.controllerManagerPort,
                         spec.schedulerPort);
-        boolean hasFailed = lines(END_FILE).stream().anyMatch(line -> line.startsWith("error "));
+
         return new SavedSpec(
-                flagValues("--ephemeral-ports").isEmpty()
+                after("--ephemeral-ports", "flags").isEmpty()
                         ? spec
                         : spec.in(dir).withFreePorts().draft(),
                 ports,
                 origin,
-                hasFailed ? Map.of() : spec.components.args(),
+                spec.components.args(),
                 text("former-encryption-provider-configs").lines().toList(),
                 null);
     }
@@ -154,7 +157,7 @@ public final class EarlierRelease {
     private Map<String, List<String>> args() {
         Map<String, List<String>> args = new TreeMap<>();
         for (String program : ComponentOptions.PROGRAMS) {
-            List<String> absolute = after("--" + program + "-arg=", text("restart"));
+            List<String> absolute = after("--" + program + "-arg=", "restart");
             List<String> given = text(program + "-args").lines().toList();
             List<String> words =
                     new ArrayList<>(absolute.size() == given.size() ? absolute : given);
@@ -192,37 +195,33 @@ public final class EarlierRelease {
      * Empty if the members have never changed. A start corrects a damaged file from etcd's data.
      */
     private List<MemberSlot> changedSlots() {
-        List<String> lines = lines(MEMBERS_FILE);
-        return lines.stream().allMatch(line -> line.matches(SLOT))
-                ? lines.stream()
-                        .map(line -> line.split(" ", -1))
-                        .map(words ->
-                                new MemberSlot(
-                                        MemberSlot.numberOf(words[0]),
-                                        Integer.parseInt(words[1]),
-                                        Integer.parseInt(words[2]),
-                                        MemberSlot.Role.valueOf(words[3])))
-                        .toList()
-                : List.of();
-    }
-
-    private List<String> lines(String name) {
-        Path file = dir.resolve(name);
+        Path file = dir.resolve("jarnetes.members");
+        List<MemberSlot> slots = new ArrayList<>();
         try {
-            return Files.exists(file)
-                    ? Files.readAllLines(file, StandardCharsets.ISO_8859_1)
-                    : List.of();
+            for (String line : Files.readAllLines(file, StandardCharsets.ISO_8859_1)) {
+                Matcher words = SLOT.matcher(line);
+                if (!words.matches()) {
+                    return List.of();
+                }
+                slots.add(
+                        new MemberSlot(
+                                MemberSlot.numberOf(words.group(1)),
+                                Integer.parseInt(words.group(2)),
+                                Integer.parseInt(words.group(3)),
+                                MemberSlot.Role.valueOf(words.group(4))));
+            }
+            return slots;
+        } catch (NoSuchFileException e) {
+            return List.of();
         } catch (IOException e) {
             throw UserException.because(file + " can't be read", e);
         }
     }
 
-    private List<String> flagValues(String start) {
-        return after(start, text("flags"));
-    }
-
-    private static List<String> after(String start, String lines) {
-        return lines.lines()
+    /** The rest of each line in an entry that begins like this. */
+    private List<String> after(String start, String key) {
+        return text(key)
+                .lines()
                 .filter(line -> line.startsWith(start))
                 .map(line -> line.substring(start.length()))
                 .toList();

@@ -13,7 +13,7 @@ import java.util.Optional;
  * is stopped in order. If it is killed before that, the next start begins again.
  *
  * @param id tells it from other first starts in this directory
- * @param from the backup of {@code --from}, or {@code -} for a stream; empty without that flag
+ * @param from the value of {@code --from}; empty without that flag
  */
 public record FirstStart(String id, String from) {
 

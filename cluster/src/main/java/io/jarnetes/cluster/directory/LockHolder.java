@@ -81,12 +81,8 @@ public final class LockHolder {
     }
 
     /** Changes when the file is written again, or replaced by a copy. */
-    static String mark(Path dir) {
-        try {
-            return changed(dir.resolve(FILE)).toString();
-        } catch (IOException e) {
-            return "";
-        }
+    static String mark(Path dir) throws IOException {
+        return Files.notExists(dir.resolve(FILE)) ? "" : changed(dir.resolve(FILE)).toString();
     }
 
     /** A time that no copy of the file keeps. */

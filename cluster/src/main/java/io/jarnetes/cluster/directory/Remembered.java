@@ -142,7 +142,7 @@ public final class Remembered {
         Map<String, List<String>> args = resolved(saved.keptArgs());
         args.keySet().removeIf(program -> !components.runs(program));
         args.putAll(components.args());
-        args.values().removeIf(List::isEmpty);
+
         String prefix = saved.origin().etcdPrefix();
         if (!prefix.isEmpty() && !ExtraArgs.namesEtcdPrefix(asked.withArgs(args).components())) {
             args.merge(

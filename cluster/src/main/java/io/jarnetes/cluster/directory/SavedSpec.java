@@ -65,6 +65,7 @@ record SavedSpec(
         if (ready) {
             kept.keySet().removeIf(spec.components::runs);
             kept.putAll(spec.components.args());
+            kept.values().removeIf(List::isEmpty);
         }
         return new SavedSpec(spec, ports, origin, kept, formerKeys, null);
     }

@@ -10,7 +10,9 @@ public enum Host {
     SCRIPT,
     /** The second process of {@code up --detach}. */
     DETACHED,
-    /** systemd, which would only start the same damaged cluster again. */
+    /** Like a script, but it has a unit of systemd to itself, which no command can start again. */
+    UNIT,
+    /** A unit that waits for readiness. systemd would only start the same damaged cluster again. */
     SERVICE,
     /** A Compose lab. Its user sees the data directory at a path that we don't know. */
     LAB,
@@ -24,10 +26,11 @@ public enum Host {
         if (Boolean.parseBoolean(env.get("JARNETES_LAB"))) {
             return LAB;
         }
-        String pid = String.valueOf(ProcessHandle.current().pid());
-        if (env.containsKey(ServiceManager.SOCKET_VARIABLE)
-                || pid.equals(env.get("SYSTEMD_EXEC_PID"))) {
+        if (env.containsKey(ServiceManager.SOCKET_VARIABLE)) {
             return SERVICE;
+        }
+        if (String.valueOf(ProcessHandle.current().pid()).equals(env.get("SYSTEMD_EXEC_PID"))) {
+            return UNIT;
         }
         return interactive ? TERMINAL : SCRIPT;
     }
@@ -35,5 +38,9 @@ public enum Host {
     /** Whether a command has started it, so that other commands may start it again. */
     public boolean isShell() {
         return this == TERMINAL || this == SCRIPT || this == DETACHED;
+    }
+
+    public boolean isUnattended() {
+        return this == SCRIPT || this == UNIT;
     }
 }

@@ -62,7 +62,7 @@ public final class ClusterSetup {
         } catch (RuntimeException | Error e) {
             try (directory) {
                 if (setup != null) {
-                    setup.workers.discard(progress);
+                    setup.releaseWorkers();
                     setup.state.apply(
                             new Event.Ended(
                                     stop.isDone() ? null : Failure.of(e),
@@ -75,6 +75,18 @@ public final class ClusterSetup {
                 e.addSuppressed(later);
             }
             throw e;
+        }
+    }
+
+    /** A first start that has stalled counts as a cluster, so its volumes stay. */
+    private void releaseWorkers() {
+        if (directory.isTakenOver()) {
+            return;
+        }
+        if (directory.isUnfinished()) {
+            workers.discard(progress);
+        } else {
+            workers.close(progress);
         }
     }
 

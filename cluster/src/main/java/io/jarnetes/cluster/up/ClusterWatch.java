@@ -3,7 +3,6 @@ package io.jarnetes.cluster.up;
 import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.DirectoryLock;
 import io.jarnetes.cluster.directory.StateWriter;
-import io.jarnetes.cluster.spec.Host;
 import io.jarnetes.cluster.state.ClusterState;
 import io.jarnetes.cluster.state.Phase;
 import io.jarnetes.cluster.timeout.StopSignal;
@@ -37,7 +36,7 @@ final class ClusterWatch implements AutoCloseable {
     /** Counts its pauses instead of reading a clock, so that a laptop's sleep doesn't count. */
     private void watch() {
         boolean unattended =
-                cluster.spec().host() == Host.SCRIPT && cluster.policy().expectsHealth();
+                cluster.spec().host().isUnattended() && cluster.policy().expectsHealth();
         while (closed.pause(POLL)) {
             if (directory.isGone()) {
                 cluster.abandon("the data directory " + directory.path() + " is gone");
@@ -45,9 +44,9 @@ final class ClusterWatch implements AutoCloseable {
             }
             state.retry();
             ClusterState now = state.current();
-            if (!unattended || !now.phase().needsRepair() || !now.outcome().announced()) {
+            if (!unattended || !now.phase().needsRepair()) {
                 deadline = null;
-            } else if (isTimeUp()) {
+            } else if (now.outcome().announced() && isTimeUp()) {
                 cluster.fail(
                         "the cluster wasn't repaired; its data is still in %s\n%s"
                                 .formatted(directory.path(), now.outcome().errorText()));

@@ -6,7 +6,7 @@ import java.util.Optional;
 /** The data with which a new cluster begins, such as a snapshot. */
 public interface InitialData extends AutoCloseable {
 
-    /** The absolute path of its file or folder, or {@code -} if it can be read only once. */
+    /** What the user has named, for messages. */
     String source();
 
     /** Where its objects are, if it has just one cluster. */

@@ -14,7 +14,6 @@ import io.jarnetes.cluster.control.Control;
 import io.jarnetes.cluster.control.ControlPort;
 import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.directory.Policy;
-import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.cluster.directory.StateWriter;
 import io.jarnetes.cluster.directory.Swap;
 import io.jarnetes.cluster.manifests.Manifests;
@@ -35,6 +34,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -75,6 +75,7 @@ public final class RunningCluster implements AutoCloseable {
 
     private final CompletableFuture<Void> wasReady = new CompletableFuture<>();
     private volatile Instant launched = Instant.EPOCH;
+    private @Nullable ControlPort port;
 
     /** False for an ordinary start, which saves the request that lists the Nodes. */
     private boolean mayHaveSpareNodes;
@@ -146,6 +147,7 @@ public final class RunningCluster implements AutoCloseable {
 
     /** Starts the components, and stops them again if that fails. */
     void start() {
+        Optional<StaticPods> pods = Optional.ofNullable(staticPods);
         ClusterWatch watch = new ClusterWatch(this, directory, state);
         try {
             steps.start(
@@ -158,11 +160,11 @@ public final class RunningCluster implements AutoCloseable {
                     new Step(
                             () -> tools().extensions().forEach(each -> each.started(this)),
                             () -> tools().extensions().forEach(each -> each.close(progress))),
-                    Step.of(this::takeRequests),
+                    new Step(this::takeRequests, this::refuseRequests),
                     Step.atEnd(starts::close),
-                    staticPods == null
-                            ? Step.of(() -> {})
-                            : new Step(staticPods::watch, staticPods::close),
+                    new Step(
+                            () -> pods.ifPresent(StaticPods::watch),
+                            () -> pods.ifPresent(StaticPods::close)),
                     new Step(watch::start, watch::close),
                     new Step(this::awaitReady, heapRecord::close));
         } catch (RuntimeException | Error e) {
@@ -219,11 +221,16 @@ public final class RunningCluster implements AutoCloseable {
 
     /** Lets shells and commands connect, also before the cluster is ready. */
     private void takeRequests() {
-        ControlPort port = new ControlPort(control, tools().controlAddress());
-        steps.start(Step.atEnd(port::close));
+        port = new ControlPort(control, tools().controlAddress());
         // The lock keeps a concurrent change of the members from being overwritten.
         synchronized (state) {
             state.require(new Event.Launched(port.access(EnvFile.text(this))));
+        }
+    }
+
+    private void refuseRequests() {
+        if (port != null) {
+            port.close();
         }
     }
 
@@ -424,8 +431,7 @@ public final class RunningCluster implements AutoCloseable {
         try (directory) {
             stopSteps();
             directory.finishStart(false);
-            // A new cluster at the path of one that is gone has taken its containers' names.
-            if (!directory.isGone() || !Remembered.existsIn(dataDir())) {
+            if (!directory.isTakenOver()) {
                 workers.close(progress);
             }
             state.apply(new Event.Ended(error, Detached.logBytes(dataDir())));

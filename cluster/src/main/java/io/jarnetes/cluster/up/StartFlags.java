@@ -27,6 +27,13 @@ public final class StartFlags {
             flags.removeIf(flag -> flag.startsWith("--apiserver-port="));
             flags.addAll(List.of("--ephemeral-ports", "--apiserver-port=" + last.apiserverPort()));
         }
+        last.components()
+                .args()
+                .forEach((program, args) -> {
+                    if (args.isEmpty()) {
+                        flags.add("--" + program + "-arg=");
+                    }
+                });
         if (!last.sans().isEmpty()) {
             flags.add("--san=" + String.join(",", last.sans()));
         }

@@ -57,8 +57,8 @@ public final class UpProcess {
     }
 
     /** For a cluster whose data is no longer needed. */
-    public static void kill(Path dir, Policy policy, CompletableFuture<Void> interrupt) {
-        end(dir, policy, interrupt, ProcessHandle::destroyForcibly);
+    public static void kill(Path dir, Policy policy) {
+        end(dir, policy, new CompletableFuture<>(), ProcessHandle::destroyForcibly);
     }
 
     private static void end(

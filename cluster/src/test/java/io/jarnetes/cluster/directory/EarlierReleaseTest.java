@@ -92,14 +92,6 @@ class EarlierReleaseTest {
     }
 
     @Test
-    void theFlagsOfAStartThatFailedAreNotKept() throws IOException {
-        write("jarnetes.properties", "etcd-args=nope=1\n");
-        write("logs/up.end", "error unknown flag");
-        assertThat(Remembered.read(dir).withKeptArgs(ClusterSpec.usual(dir)).components().args())
-                .isEmpty();
-    }
-
-    @Test
     void aDamagedListOfMembersCountsAsMissing() throws IOException {
         write("jarnetes.properties", "members=1\netcd-peer-ports=7\n");
         write("jarnetes.members", "damaged");

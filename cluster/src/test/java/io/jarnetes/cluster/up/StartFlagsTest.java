@@ -53,6 +53,7 @@ class StartFlagsTest {
                         "--nodes=2", "--etcd-arg=log-level=debug", "--etcd-arg=cert-file=my.crt");
         assertThat(repeated(ClusterSpec.ephemeral(Path.of("data")).withComponents(UNCHECKED)))
                 .contains("--ephemeral-ports", "--check-pods=false");
+        assertThat(repeated(etcd())).containsExactly("--nodes=2", "--etcd-arg=");
         assertThat(repeated(etcd("discovery-password=hunter2"))).isEmpty();
         assertThat(
                         StartFlags.toRepeat(

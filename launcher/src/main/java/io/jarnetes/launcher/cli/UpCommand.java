@@ -35,7 +35,6 @@ import io.jarnetes.testhost.Owner;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -122,7 +121,7 @@ public final class UpCommand extends OwnCommand {
         if (ChallengeFiles.isChallenge(dir)) {
             spec = ChallengeOptions.prepare(spec, flags.all());
         }
-        if (temporary.get() && remembered.exists()) {
+        if (temporary.get() && found.exists()) {
             throw new UserException(
                     "--temporary removes the data directory at the end, and %s holds a control plane already; name a new one with --data-dir"
                             .formatted(dir));
@@ -134,7 +133,7 @@ public final class UpCommand extends OwnCommand {
                     .println(
                             "--from is only for a new cluster, so this one goes on as it was; `docker compose down --volumes` starts it over");
         }
-        try (SavedCluster saved = hasData ? null : saved(found, invocation)) {
+        try (SavedCluster saved = hasData ? null : saved(invocation)) {
             if (saved != null) {
                 spec = optionFlags.spec(saved.over(remembered.usual()), host, false);
             }
@@ -192,14 +191,10 @@ public final class UpCommand extends OwnCommand {
         return status;
     }
 
-    /** Null unless a new cluster is to begin as a saved one, as a killed first start may have. */
-    private @Nullable SavedCluster saved(Remembered found, Invocation invocation) {
+    /** Null unless a new cluster is to begin as a saved one. */
+    private @Nullable SavedCluster saved(Invocation invocation) {
         if (!from.changed()) {
-            return found.unfinished()
-                    .map(first -> Path.of(first.from()))
-                    .filter(source -> source.isAbsolute() && Files.exists(source))
-                    .map(source -> SavedCluster.open(source, invocation))
-                    .orElse(null);
+            return null;
         }
         if (from.get().isEmpty()) {
             throw new UserException("--from is empty: it must name a file");

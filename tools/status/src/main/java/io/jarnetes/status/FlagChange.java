@@ -39,11 +39,13 @@ record FlagChange(ClusterFacts cluster, String program, String name, String valu
             return "the commands restart the cluster with %s, which later starts keep"
                     .formatted(flag);
         }
+        // A single flag would replace those that the cluster has kept.
+        String all = "%s, with the other flags that %s has now,".formatted(flag, program);
         return cluster.setup().inLab()
                 ? "add %s to the end of the lab's variable UP_FLAGS, in the file .env on the host. Then run `docker compose up --detach` there, with the same other variables as before"
-                        .formatted(flag)
+                        .formatted(all)
                 : "add %s to the flags of `up`, and restart it where it was started; a temporary cluster loses its data then"
-                        .formatted(flag);
+                        .formatted(all);
     }
 
     private String ofUp() {

@@ -46,6 +46,9 @@ import org.jspecify.annotations.Nullable;
 /** Saves and restores the cluster of a data directory, whether it runs or not. */
 public final class ClusterSnapshots {
 
+    private static final String WITHOUT_KEYS =
+            "start it without that flag: give only the API server's other flags, or an empty --kube-apiserver-arg=";
+
     private final Path dir;
     private final Policy policy;
     private final Invocation invocation;
@@ -238,11 +241,12 @@ public final class ClusterSnapshots {
             Optional<Path> formerKeys = Optional.empty();
             try (SavedCluster saved = SavedCluster.open(source, invocation)) {
                 Path needed = saved.keys(keys, givenKeys, "--encryption-provider-config FILE");
-                if (runs) {
-                    saved.requireUsable(
-                            keys,
-                            needed,
-                            "stop the control plane, restore, and start it without that flag");
+                String wrongKeys = saved.wrongKeys(keys, needed).orElse(null);
+                if (wrongKeys != null && runs) {
+                    throw new UserException(
+                            wrongKeys + "; stop the control plane, restore, and " + WITHOUT_KEYS);
+                } else if (wrongKeys != null) {
+                    invocation.err().println("Warning: " + wrongKeys + "; " + WITHOUT_KEYS);
                 }
                 boolean others = needed != null && !EncryptionKeys.same(needed, keys.usual());
                 revision = saved.stage(staging, dir, highestRevision(), others ? needed : null);

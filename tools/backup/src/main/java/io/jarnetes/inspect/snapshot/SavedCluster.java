@@ -75,9 +75,7 @@ public final class SavedCluster implements InitialData {
 
     @Override
     public String source() {
-        return Backup.isStream(source)
-                ? Backup.STANDARD_INPUT
-                : source.toAbsolutePath().normalize().toString();
+        return source.toString();
     }
 
     /** The backup may come from anybody, so only a plain path becomes a flag. */
@@ -113,7 +111,10 @@ public final class SavedCluster implements InitialData {
         }
         EncryptionKeys keys = new EncryptionKeys(dir, Remembered.read(dir));
         Path needed = keys(keys, null, "--kube-apiserver-arg encryption-provider-config=FILE");
-        requireUsable(keys, needed, "leave that flag out");
+        wrongKeys(keys, needed)
+                .ifPresent(why -> {
+                    throw new UserException(why + "; leave that flag out");
+                });
         try (Staging staging = Staging.begin(dir)) {
             stage(staging, dir, 0, needed);
             new Swap(dir).run(staging.name());
@@ -192,8 +193,7 @@ public final class SavedCluster implements InitialData {
         EncryptionKeys keys = new EncryptionKeys(dir, remembered);
         try {
             requireFits(remembered.lastStart());
-            requireUsable(keys, keys(keys, null, "", original), "");
-            return true;
+            return wrongKeys(keys, keys(keys, null, "", original)).isEmpty();
         } catch (UserException e) {
             return false;
         }
@@ -309,17 +309,17 @@ public final class SavedCluster implements InitialData {
                                 .formatted(source, flag));
     }
 
-    /** Fails if the API server gets the user's own file of keys, and that won't do. */
-    void requireUsable(EncryptionKeys keys, @Nullable Path needed, String advice) {
+    /** Says so if the API server gets the user's own file of keys, and that won't do. */
+    Optional<String> wrongKeys(EncryptionKeys keys, @Nullable Path needed) {
         Path own = keys.lastUsed();
-        if (needed != null
-                && !own.equals(keys.usual())
-                && !EncryptionKeys.same(own, needed)
-                && !isDecryptedBy(own)) {
-            throw new UserException(
-                    "the API server's --encryption-provider-config is %s, which doesn't decrypt the saved Secrets; %s"
-                            .formatted(own, advice));
-        }
+        return needed != null
+                        && !own.equals(keys.usual())
+                        && !EncryptionKeys.same(own, needed)
+                        && !isDecryptedBy(own)
+                ? Optional.of(
+                        "the API server's --encryption-provider-config is %s, which doesn't decrypt the saved Secrets"
+                                .formatted(own))
+                : Optional.empty();
     }
 
     private boolean isDecryptedBy(Path keys) {

@@ -176,7 +176,7 @@ public final class Session {
 
     /** Ends the cluster at once, if it runs. */
     public void kill() {
-        UpProcess.kill(dir, ChallengePolicy.orUsual(dir), invocation.stop());
+        UpProcess.kill(dir, ChallengePolicy.orUsual(dir));
     }
 
     private String ask(Request question) {

@@ -17,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -87,7 +86,7 @@ class ChallengeSetupTest {
 
     @AfterEach
     void kill() {
-        UpProcess.kill(home.resolve("data"), Policy.USUAL, new CompletableFuture<>());
+        UpProcess.kill(home.resolve("data"), Policy.USUAL);
     }
 
     private void objects() throws IOException {

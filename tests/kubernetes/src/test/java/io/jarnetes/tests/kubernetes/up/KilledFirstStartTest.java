@@ -1,6 +1,7 @@
 package io.jarnetes.tests.kubernetes.up;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.jdi.Bootstrap;
 import com.sun.jdi.ReferenceType;
@@ -37,7 +38,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -67,7 +67,7 @@ class KilledFirstStartTest {
     }
 
     @Test
-    void aCopyBeginsAgainWithOrWithoutItsFlag() throws Exception {
+    void aCopyBeginsAgainAndNeverBecomesAnEmptyCluster() throws Exception {
         Path source = home.resolve("source");
         Path backup = home.resolve("saved.zip");
         up(
@@ -85,19 +85,18 @@ class KilledFirstStartTest {
                                 .isTrue());
         Commands.run(new SnapshotCommand(), "save", backup.toString(), "--data-dir=" + source);
         List<String> from = List.of("--from=" + backup);
-        AtomicInteger turn = new AtomicInteger();
+
         int kills =
                 atEachWrite(
                         from,
                         left -> {
-                            // Until the start is recorded, only the flag can name the backup.
-                            boolean again =
-                                    !Remembered.read(left).exists()
-                                            || turn.incrementAndGet() % 2 == 0;
-                            boolean finished = Remembered.read(left).finished().exists();
+                            if (Remembered.read(left).unfinished().isPresent()) {
+                                assertThatThrownBy(() -> up(left, List.of(), api -> {}))
+                                        .hasMessageContaining("with --from again");
+                            }
                             up(
                                     left,
-                                    again && !finished ? from : List.of(),
+                                    Remembered.read(left).finished().exists() ? List.of() : from,
                                     api -> assertThat(api.ask(SAVED).ok()).isTrue());
                         });
         assertThat(kills).isGreaterThan(30);
@@ -181,7 +180,7 @@ class KilledFirstStartTest {
         loading.enable();
         vm.classesByName(Files.class.getName()).forEach(files -> holdAtMove(vm, files));
         List<Path> copies = new ArrayList<>();
-        // The last write of a start records that it has printed its success.
+
         while (!StateFile.read(dir).phase().wasReady()) {
             EventSet events = vm.eventQueue().remove();
             for (Event event : events) {
