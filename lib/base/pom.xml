@@ -58,11 +58,9 @@
       <artifactId>netty-tcnative-boringssl-static</artifactId>
       <classifier>linux-x86_64</classifier>
     </dependency>
-    <!-- Only for the package tls.p256, which only the jar's client commands use. -->
     <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcprov-jdk18on</artifactId>
-      <version>${bouncycastle.version}</version>
     </dependency>
     <dependency>
       <groupId>io.jarnetes</groupId>

@@ -10,4 +10,12 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>text</artifactId>
+
+  <dependencies>
+    <!-- Only for the package pem. -->
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcprov-jdk18on</artifactId>
+    </dependency>
+  </dependencies>
 </project>

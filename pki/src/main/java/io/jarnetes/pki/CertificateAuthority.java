@@ -1,5 +1,7 @@
 package io.jarnetes.pki;
 
+import io.jarnetes.text.pem.Certificates;
+import io.jarnetes.text.pem.Der;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
@@ -27,7 +29,6 @@ import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
-import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
@@ -181,10 +182,8 @@ public final class CertificateAuthority {
      */
     public static X509Certificate sign(X509v3CertificateBuilder builder, PrivateKey key)
             throws OperatorCreationException, GeneralSecurityException {
-        return new JcaX509CertificateConverter()
-                .getCertificate(
-                        builder.build(
-                                new JcaContentSignerBuilder(Algorithm.signature(key)).build(key)));
+        var signer = new JcaContentSignerBuilder(Algorithm.signature(key)).build(key);
+        return Certificates.parse(Der.bytes(builder.build(signer).toASN1Structure()));
     }
 
     private static X500Name subject(Profile profile) {

@@ -1,9 +1,9 @@
 package io.jarnetes.pki;
 
+import io.jarnetes.text.pem.AltName;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -15,8 +15,6 @@ public final class Names {
     /** Two groups of zeros or more, with the colons around them. */
     private static final Pattern ZEROS = Pattern.compile("(?:^|:)0(?::0)+(?::|$)");
 
-    private static final int DNS = 2;
-    private static final int IP = 7;
     private static final String CLIENT = "1.3.6.1.5.5.7.3.2";
     private static final String SERVER = "1.3.6.1.5.5.7.3.1";
 
@@ -25,19 +23,12 @@ public final class Names {
     /** DNS names and IP addresses of the subject alternative names, in order. */
     public static List<String> hosts(X509Certificate certificate) {
         List<String> hosts = new ArrayList<>();
-        try {
-            Collection<List<?>> names = certificate.getSubjectAlternativeNames();
-            if (names != null) {
-                for (List<?> name : names) {
-                    int kind = (Integer) name.get(0);
-                    String host = String.valueOf(name.get(1));
-                    if (kind == DNS || kind == IP) {
-                        hosts.add(kind == IP ? shortest(host) : host);
-                    }
-                }
+        for (AltName name : AltName.of(certificate)) {
+            switch (name.kind()) {
+                case DNS -> hosts.add(name.text());
+                case IP -> hosts.add(shortest(name.text()));
+                case EMAIL, URI -> {}
             }
-        } catch (CertificateParsingException e) {
-            throw new PkiException("the names of a certificate can't be parsed", e);
         }
         return List.copyOf(hosts);
     }

@@ -3,13 +3,11 @@ package io.jarnetes.pki;
 import io.jarnetes.text.pem.DerReader;
 import io.jarnetes.text.pem.Pem;
 import io.jarnetes.text.pem.PublicKeys;
+import io.jarnetes.text.pem.Signatures;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
-import java.security.Signature;
-import java.security.spec.PSSParameterSpec;
 import java.util.Base64;
 import java.util.List;
 import java.util.Set;
@@ -113,15 +111,7 @@ public final class SigningRequests {
         }
         PublicKey key = PublicKeys.parse(request.getSubjectPublicKeyInfo().getEncoded());
         try {
-            Signature signature = Signature.getInstance(id);
-            if (id.equals(RSA_PSS)) {
-                AlgorithmParameters parameters = AlgorithmParameters.getInstance(id);
-                parameters.init(algorithm.getParameters().toASN1Primitive().getEncoded());
-                signature.setParameter(parameters.getParameterSpec(PSSParameterSpec.class));
-            }
-            signature.initVerify(key);
-            signature.update(signed);
-            if (!signature.verify(request.getSignature())) {
+            if (!Signatures.verify(algorithm, key, signed, request.getSignature())) {
                 throw new IOException(wrongSignature(key));
             }
         } catch (GeneralSecurityException e) {

@@ -150,7 +150,7 @@ final class Signer {
         CertificateAuthority.nameIssuerKey(builder, authority);
         GeneralName[] names = request.names().toArray(GeneralName[]::new);
         if (names.length > 0) {
-            // RFC 5280, 4.2.1.6. The JDK can't even read a certificate that breaks this rule.
+            // RFC 5280, 4.2.1.6.
             boolean critical = request.pkcs10().getSubject().getRDNs().length == 0;
             builder.addExtension(
                     Extension.subjectAlternativeName, critical, new GeneralNames(names));

@@ -1,10 +1,9 @@
 package io.jarnetes.base.tls;
 
+import io.jarnetes.text.pem.AltName;
 import io.netty.util.NetUtil;
-import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 
 /**
@@ -14,13 +13,6 @@ import java.util.List;
  */
 public record AltNames(
         List<String> dns, List<String> emails, List<String> uris, List<String> addresses) {
-
-    static final String EXTENSION = "2.5.29.17";
-
-    private static final int EMAIL = 1;
-    private static final int DNS = 2;
-    private static final int URI = 6;
-    private static final int IP = 7;
 
     /** Empty lists where there are none, or where they can't be parsed. */
     public static AltNames of(X509Certificate certificate) {
@@ -37,29 +29,17 @@ public record AltNames(
         AltNames names =
                 new AltNames(
                         new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-        Collection<List<?>> all;
-        try {
-            all = certificate.getSubjectAlternativeNames();
-        } catch (CertificateParsingException e) {
-            return names;
-        }
-        for (List<?> name : all == null ? List.<List<?>>of() : all) {
-            String text = String.valueOf(name.get(1));
-            switch ((Integer) name.get(0)) {
-                case EMAIL -> names.emails.add(text);
-                case DNS -> names.dns.add(text);
-                case URI -> names.uris.add(text);
-                case IP -> names.addresses.add(text);
-                default -> {
-                    // Directory names and other kinds, which Go ignores.
-                }
-            }
+        for (AltName name : AltName.of(certificate)) {
+            List<String> list =
+                    switch (name.kind()) {
+                        case EMAIL -> names.emails;
+                        case DNS -> names.dns;
+                        case URI -> names.uris;
+                        case IP -> names.addresses;
+                    };
+            list.add(name.text());
         }
         return names;
-    }
-
-    boolean isEmpty() {
-        return dns.isEmpty() && emails.isEmpty() && uris.isEmpty() && addresses.isEmpty();
     }
 
     private static String shortest(String address) {

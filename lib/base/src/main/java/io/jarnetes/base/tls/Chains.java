@@ -1,5 +1,6 @@
 package io.jarnetes.base.tls;
 
+import io.jarnetes.text.pem.AltName;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertPathValidatorException.BasicReason;
@@ -256,8 +257,8 @@ final class Chains {
             if (certificate.getSubjectX500Principal().equals(candidate.getSubjectX500Principal())
                     && certificate.getPublicKey().equals(candidate.getPublicKey())
                     && Arrays.equals(
-                            certificate.getExtensionValue(AltNames.EXTENSION),
-                            candidate.getExtensionValue(AltNames.EXTENSION))) {
+                            certificate.getExtensionValue(AltName.EXTENSION),
+                            candidate.getExtensionValue(AltName.EXTENSION))) {
                 return true;
             }
         }
@@ -307,7 +308,7 @@ final class Chains {
                 return false;
             }
         }
-        return (!critical.contains(AltNames.EXTENSION) || !AltNames.of(certificate).isEmpty())
+        return (!critical.contains(AltName.EXTENSION) || !AltName.of(certificate).isEmpty())
                 && (!critical.contains(NameConstraints.EXTENSION)
                         || NameConstraints.areUnderstood(certificate));
     }

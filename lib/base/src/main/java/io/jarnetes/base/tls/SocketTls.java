@@ -1,6 +1,7 @@
 package io.jarnetes.base.tls;
 
 import io.jarnetes.base.tls.p256.P256Provider;
+import io.jarnetes.text.pem.Certificates;
 import io.jarnetes.text.pem.TlsException;
 import java.io.IOException;
 import java.net.Socket;
@@ -22,6 +23,10 @@ import org.jspecify.annotations.Nullable;
  * BoringSSL loads, with the rules of {@link Tls}.
  */
 public final class SocketTls {
+    static {
+        Certificates.useInHandshakes();
+    }
+
     private final SSLContext context;
     private final boolean verified;
     private final String name;

@@ -5,6 +5,7 @@ import io.jarnetes.base.tls.context.FollowingContext;
 import io.jarnetes.base.tls.context.HelloReader;
 import io.jarnetes.base.tls.context.ServerContext;
 import io.jarnetes.base.tls.context.TwoEngines;
+import io.jarnetes.text.pem.Certificates;
 import io.jarnetes.text.pem.KeyMatch;
 import io.jarnetes.text.pem.Pem;
 import io.jarnetes.text.pem.TlsException;
@@ -44,6 +45,9 @@ import org.jspecify.annotations.Nullable;
  * it can, and the JDK's engine where a certificate asks for it ({@link TwoEngines}).
  */
 public final class Tls {
+
+    /** The JDK would keep 20,480, long after they have expired. */
+    private static final int MOST_SESSIONS = 100;
 
     private Tls() {}
 
@@ -124,14 +128,18 @@ public final class Tls {
     }
 
     static {
+        Certificates.useInHandshakes();
         // The JDK accepts chains of 8 and 10 certificates; some files contain far more than the
         // chain needs.
-        for (String side : List.of("server.maxInbound", "client.maxInbound")) {
-            String property = "jdk.tls." + side + "CertificateChainLength";
-            if (System.getProperty(property) == null) {
-                System.setProperty(property, "100");
-            }
-        }
+        setDefault("jdk.tls.server.maxInboundCertificateChainLength", "100");
+        setDefault("jdk.tls.client.maxInboundCertificateChainLength", "100");
+        // The JDK reads the certificates in a session ticket with its own parser. If that refuses
+        // one, a handshake of TLS 1.2 fails.
+        setDefault("jdk.tls.server.enableSessionTicketExtension", "false");
+    }
+
+    private static void setDefault(String property, String value) {
+        System.getProperties().putIfAbsent(property, value);
     }
 
     /**
@@ -239,7 +247,8 @@ public final class Tls {
                                     .sslProvider(provider)
                                     // Keeps sessions short, since resuming one skips the check
                                     // whether a certificate has expired.
-                                    .sessionTimeout(1);
+                                    .sessionTimeout(1)
+                                    .sessionCacheSize(MOST_SESSIONS);
                     if (trust != null) {
                         builder.trustManager(GoAlerts.around(trust, provider));
                     }

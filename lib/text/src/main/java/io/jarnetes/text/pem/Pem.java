@@ -27,8 +27,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Pem {
 
-    private static final byte INDEFINITE_LENGTH = (byte) 0x80;
-
     private Pem() {}
 
     /**
@@ -46,17 +44,8 @@ public final class Pem {
 
         /** The content as a certificate, whatever the label says; empty if it isn't one. */
         public Optional<X509Certificate> certificate() {
-            // The JDK would search other bytes for PEM, by rules of its own. Some of its versions
-            // also
-            // overflow the stack on nested values of indefinite length, which DER doesn't allow.
-            if (der.length < 2 || der[0] != DerReader.SEQUENCE || der[1] == INDEFINITE_LENGTH) {
-                return Optional.empty();
-            }
             try {
-                return Optional.of(
-                        (X509Certificate)
-                                CertificateFactory.getInstance("X.509")
-                                        .generateCertificate(new ByteArrayInputStream(der)));
+                return Optional.of(Certificates.parse(der));
             } catch (CertificateException e) {
                 return Optional.empty();
             }
@@ -120,7 +109,7 @@ public final class Pem {
         return certificates;
     }
 
-    /** The certificates of a text that Java can parse. A system's list often has others, too. */
+    /** The certificates of a text that can be parsed. Go skips the others too. */
     public static List<X509Certificate> usableCertificates(String text) {
         return Blocks.readRepaired(text).stream()
                 .filter(Block::isCertificate)

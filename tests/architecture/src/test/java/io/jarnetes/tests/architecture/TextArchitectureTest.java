@@ -19,13 +19,18 @@ import org.bouncycastle.pkcs.PKCS10CertificationRequest;
         importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.NoTestJars.class})
 class TextArchitectureTest {
     @ArchTest
-    static final ArchRule textNeedsOnlyTheJdk =
+    static final ArchRule textNeedsNoOtherModule =
             noClasses()
                     .that()
                     .resideInAPackage("io.jarnetes.text..")
                     .should()
                     .dependOnClassesThat()
-                    .resideOutsideOfPackages("io.jarnetes.text..", "java..", "org.jspecify..");
+                    .resideOutsideOfPackages(
+                            "io.jarnetes.text..",
+                            "java..",
+                            "javax..",
+                            "org.jspecify..",
+                            "org.bouncycastle..");
 
     @ArchTest
     static final ArchRule osNeedsOnlyTheJdk =

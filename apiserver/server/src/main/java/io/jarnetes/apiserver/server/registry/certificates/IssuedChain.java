@@ -2,13 +2,12 @@ package io.jarnetes.apiserver.server.registry.certificates;
 
 import io.jarnetes.apiserver.server.formats.StringFormats;
 import io.jarnetes.apiserver.server.registry.validation.Field;
+import io.jarnetes.text.pem.AltName;
 import io.jarnetes.text.pem.Pem;
 import java.security.PublicKey;
-import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -23,11 +22,6 @@ final class IssuedChain {
     private static final int MAX_BYTES = 100 * 1024;
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
     private static final Duration REFRESH_MARGIN = Duration.ofMinutes(10);
-
-    /** Tags of a GeneralName (RFC 5280). */
-    private static final int EMAIL = 1;
-
-    private static final int DNS_NAME = 2;
 
     private IssuedChain() {}
 
@@ -83,29 +77,23 @@ final class IssuedChain {
                     "issued certificate chain must consist entirely of CERTIFICATE PEM blocks");
             return null;
         }
-        try {
-            X509Certificate leaf =
-                    blocks.getFirst().certificate().orElseThrow(CertificateParsingException::new);
-            names(leaf, DNS_NAME).forEach(name -> dnsName(chain, name));
-            names(leaf, EMAIL)
-                    .filter(address -> !StringFormats.holds("email", address))
-                    .forEach(address ->
-                            chain.invalid(
-                                    address,
-                                    "leaf certificate should not contain invalid EmailAddress"));
-            return leaf;
-        } catch (CertificateParsingException e) {
+        X509Certificate leaf = blocks.getFirst().certificate().orElse(null);
+        if (leaf == null) {
             chain.invalid("leaf certificate does not parse as valid X.509");
             return null;
         }
+        names(leaf, AltName.Kind.DNS).forEach(name -> dnsName(chain, name));
+        names(leaf, AltName.Kind.EMAIL)
+                .filter(address -> !StringFormats.holds("email", address))
+                .forEach(address ->
+                        chain.invalid(
+                                address,
+                                "leaf certificate should not contain invalid EmailAddress"));
+        return leaf;
     }
 
-    private static Stream<String> names(X509Certificate leaf, int tag)
-            throws CertificateParsingException {
-        return Stream.ofNullable(leaf.getSubjectAlternativeNames())
-                .flatMap(Collection::stream)
-                .filter(name -> name.getFirst().equals(tag))
-                .map(name -> (String) name.get(1));
+    private static Stream<String> names(X509Certificate leaf, AltName.Kind kind) {
+        return AltName.of(leaf).stream().filter(name -> name.kind() == kind).map(AltName::text);
     }
 
     private static void dnsName(Field chain, String name) {
