@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** Linux, on any 64-bit processor. */
 final class Linux extends Unix {
@@ -23,6 +24,11 @@ final class Linux extends Unix {
         } catch (IOException e) {
             return super.hostName();
         }
+    }
+
+    @Override
+    public Optional<String> authorityStore() {
+        return Optional.empty();
     }
 
     @Override

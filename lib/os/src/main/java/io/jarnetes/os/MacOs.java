@@ -3,6 +3,7 @@ package io.jarnetes.os;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * macOS. Upstream takes every lock with {@code flock} there. Java's {@code force} already uses
@@ -15,6 +16,11 @@ final class MacOs extends Unix {
     @Override
     public String name() {
         return "darwin";
+    }
+
+    @Override
+    public Optional<String> authorityStore() {
+        return Optional.of("KeychainStore");
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
@@ -31,6 +32,9 @@ public sealed interface Platform permits Unix, Windows {
 
     /** The machine's name, like Go's {@code os.Hostname}. Java's own way would wait for DNS. */
     String hostName();
+
+    /** The type of the JDK's key store with the system's CAs; empty where files hold them. */
+    Optional<String> authorityStore();
 
     /** Prepares a program that will get exactly these words; the first one is its name. */
     ProcessBuilder process(List<String> command);

@@ -13,6 +13,7 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
@@ -36,6 +37,11 @@ final class Windows implements Platform {
     @Override
     public String name() {
         return "windows";
+    }
+
+    @Override
+    public Optional<String> authorityStore() {
+        return Optional.of("Windows-ROOT");
     }
 
     @Override

@@ -22,8 +22,6 @@ import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -35,9 +33,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
-import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -319,22 +315,9 @@ public final class Tls {
         return new GoTrustManager(authorities, hostNames);
     }
 
-    /** The authorities that the JDK trusts, for servers whose authority nobody names. */
+    /** The system's CAs, for servers whose CA nobody names. */
     public static List<X509Certificate> systemAuthorities() {
-        try {
-            TrustManagerFactory factory =
-                    TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            factory.init((KeyStore) null);
-            for (TrustManager manager : factory.getTrustManagers()) {
-                if (manager instanceof X509TrustManager known) {
-                    return List.of(known.getAcceptedIssuers());
-                }
-            }
-            return List.of();
-        } catch (GeneralSecurityException e) {
-            throw new TlsException(
-                    "the JDK's trusted authorities can't be read: " + e.getMessage(), e);
-        }
+        return SystemAuthorities.OfThisProcess.ALL;
     }
 
     private static KeyManagerFactory keys(Identity identity, SslProvider provider) {

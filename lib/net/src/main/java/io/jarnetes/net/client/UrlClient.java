@@ -40,7 +40,7 @@ public final class UrlClient implements AutoCloseable {
     }
 
     /**
-     * @param authorities which sign the servers' certificates; null for those that the JDK trusts
+     * @param authorities which sign the servers' certificates; null for the system's CAs
      */
     public UrlClient(@Nullable List<X509Certificate> authorities) {
         this(authorities, null);

@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * A server, and how it is reached and recognized.
  *
- * @param authority signs the server's certificate; unset for those that the JDK trusts
+ * @param authority signs the server's certificate; unset for the system's CAs
  * @param insecure whether that certificate is not checked at all
  * @param serverName what the certificate must name; empty for the URL's host
  * @param pluginSettings the extension for credential plugins; null for none

@@ -28,7 +28,7 @@ public final class KubeConfig {
     /**
      * A configuration that comes from no file.
      *
-     * @param authority signs the server's certificate; null for those that the JDK trusts
+     * @param authority signs the server's certificate; null for the system's CAs
      * @param insecure whether that certificate is not checked at all
      */
     public KubeConfig(
@@ -130,7 +130,7 @@ public final class KubeConfig {
         return user.certificate().isSet() ? user.certificate().text() : null;
     }
 
-    /** The CA that signs the server's certificate; null for those that the JDK trusts. */
+    /** The CA that signs the server's certificate; null for the system's CAs. */
     public @Nullable String authority() {
         return cluster.authority().isSet() ? cluster.authority().text() : null;
     }

@@ -39,7 +39,7 @@ public final class HookCredentials {
     /**
      * The credentials for a server.
      *
-     * @param authority signs the server's certificate, in PEM; null for those that the JDK trusts
+     * @param authority signs the server's certificate, in PEM; null for the system's CAs
      * @throws IOException when they are invalid, or a file that they refer to can't be read
      */
     Credentials of(String host, int port, @Nullable String authority) throws IOException {

@@ -4,7 +4,6 @@ import io.jarnetes.base.tls.SocketTls;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.text.pem.Pem;
 import io.jarnetes.text.pem.TlsException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -24,16 +23,6 @@ public record Security(
         String certificate, String key, String authorities, boolean skipVerify, String serverName) {
     /** The default settings, if no flags are given. */
     static final Security DEFAULT = new Security("", "", "", false, "");
-
-    /** Files with the system's trusted authorities, in the order in which Go looks for them. */
-    private static final List<String> SYSTEM_FILES =
-            List.of(
-                    "/etc/ssl/certs/ca-certificates.crt",
-                    "/etc/pki/tls/certs/ca-bundle.crt",
-                    "/etc/ssl/ca-bundle.pem",
-                    "/etc/pki/tls/cacert.pem",
-                    "/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem",
-                    "/etc/ssl/cert.pem");
 
     /**
      * @throws TlsException if a file can't be read or has invalid contents
@@ -56,28 +45,8 @@ public record Security(
     }
 
     private List<X509Certificate> trusted() {
-        if (!authorities.isEmpty()) {
-            return Pem.certificates(Path.of(authorities));
-        }
-        String file = System.getenv("SSL_CERT_FILE");
-        if (file != null && !file.isEmpty()) {
-            return readable(Path.of(file));
-        }
-        // Windows has none of these files.
-        return SYSTEM_FILES.stream()
-                .map(Path::of)
-                .filter(Files::isReadable)
-                .findFirst()
-                .map(Security::readable)
-                .orElseGet(Tls::systemAuthorities);
-    }
-
-    /** Reads a system's list of authorities, without the certificates that Java can't parse. */
-    private static List<X509Certificate> readable(Path file) {
-        try {
-            return Pem.usableCertificates(Pem.read(file));
-        } catch (TlsException e) {
-            return List.of();
-        }
+        return authorities.isEmpty()
+                ? Tls.systemAuthorities()
+                : Pem.certificates(Path.of(authorities));
     }
 }
