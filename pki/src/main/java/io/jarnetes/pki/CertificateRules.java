@@ -52,7 +52,7 @@ record CertificateRules(Instant now, boolean thorough) {
     boolean isKeyOf(X509Certificate certificate, String pem) {
         try {
             PrivateKey key = KeyMatch.keyOf(certificate, "", pem, "");
-            // KeyMatch has already signed with an Ed25519 key.
+            // KeyMatch has already derived an Ed25519 key's public half.
             return !thorough
                     || key.getAlgorithm().startsWith("Ed")
                     || isPair(key, certificate.getPublicKey());

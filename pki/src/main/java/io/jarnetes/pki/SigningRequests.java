@@ -1,6 +1,6 @@
 package io.jarnetes.pki;
 
-import io.jarnetes.text.pem.DerReader;
+import io.jarnetes.text.pem.Der;
 import io.jarnetes.text.pem.Pem;
 import io.jarnetes.text.pem.PublicKeys;
 import io.jarnetes.text.pem.Signatures;
@@ -67,7 +67,7 @@ public final class SigningRequests {
     /** Like {@link #read(String)}, for a request without PEM around it. */
     public static PKCS10CertificationRequest read(byte[] der) throws IOException {
         try {
-            byte[] signed = new DerReader(der).next(DerReader.SEQUENCE).nextEncoded();
+            byte[] signed = Der.bytes(Der.sequence(der).getObjectAt(0));
             PKCS10CertificationRequest request = new PKCS10CertificationRequest(der);
             verify(request, signed);
             return request;

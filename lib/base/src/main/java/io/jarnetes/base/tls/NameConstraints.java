@@ -1,15 +1,18 @@
 package io.jarnetes.base.tls;
 
-import io.jarnetes.text.pem.DerReader;
 import io.netty.util.NetUtil;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+import org.bouncycastle.asn1.ASN1IA5String;
+import org.bouncycastle.asn1.ASN1OctetString;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralSubtree;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,16 +23,14 @@ final class NameConstraints {
 
     static final String EXTENSION = "2.5.29.30";
 
-    private static final int PERMITTED = 0xa0;
-    private static final int EXCLUDED = 0xa1;
-    private static final int EMAIL = 0x81;
-    private static final int DNS = 0x82;
-    private static final int URL = 0x86;
-    private static final int IP = 0x87;
+    private static final int EMAIL = GeneralName.rfc822Name;
+    private static final int DNS = GeneralName.dNSName;
+    private static final int URL = GeneralName.uniformResourceIdentifier;
+    private static final int IP = GeneralName.iPAddress;
     private static final List<Integer> KNOWN = List.of(EMAIL, DNS, URL, IP);
 
-    private final List<Subtree> permitted = new ArrayList<>();
-    private final List<Subtree> excluded = new ArrayList<>();
+    private final List<Subtree> permitted;
+    private final List<Subtree> excluded;
 
     private record Subtree(int kind, byte[] value) {
         private String text() {
@@ -38,19 +39,33 @@ final class NameConstraints {
     }
 
     private NameConstraints(byte[] extension) {
-        DerReader both =
-                new DerReader(extension).next(DerReader.OCTET_STRING).next(DerReader.SEQUENCE);
-        while (both.hasNext()) {
-            List<Subtree> list = both.isNext(PERMITTED) ? permitted : excluded;
-            if (!both.isNext(PERMITTED) && !both.isNext(EXCLUDED)) {
-                throw new IllegalArgumentException("invalid NameConstraints extension");
-            }
-            DerReader trees = both.next();
-            while (trees.hasNext()) {
-                DerReader tree = trees.next(DerReader.SEQUENCE);
-                list.add(new Subtree(tree.tag(), tree.next().bytes()));
-            }
+        try {
+            var both =
+                    org.bouncycastle.asn1.x509.NameConstraints.getInstance(
+                            ASN1OctetString.getInstance(extension).getOctets());
+            permitted = subtrees(both.getPermittedSubtrees());
+            excluded = subtrees(both.getExcludedSubtrees());
+        } catch (RuntimeException e) {
+            // Bouncy Castle reports malformed input with many kinds of unchecked exceptions.
+            throw new IllegalArgumentException("invalid NameConstraints extension", e);
         }
+    }
+
+    private static List<Subtree> subtrees(GeneralSubtree @Nullable [] trees) {
+        return Stream.ofNullable(trees)
+                .flatMap(Stream::of)
+                .map(tree -> subtree(tree.getBase()))
+                .toList();
+    }
+
+    private static Subtree subtree(GeneralName base) {
+        return new Subtree(
+                base.getTagNo(),
+                switch (base.getName()) {
+                    case ASN1IA5String text -> text.getOctets();
+                    case ASN1OctetString network -> network.getOctets();
+                    default -> new byte[0];
+                });
     }
 
     /** Whether a certificate has constraints of the known kinds only. */

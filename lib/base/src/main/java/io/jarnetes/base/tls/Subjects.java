@@ -1,12 +1,13 @@
 package io.jarnetes.base.tls;
 
-import io.jarnetes.text.pem.DerReader;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
+import io.jarnetes.text.pem.Der;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import org.bouncycastle.asn1.ASN1String;
+import org.bouncycastle.asn1.x500.AttributeTypeAndValue;
+import org.bouncycastle.asn1.x500.RDN;
+import org.bouncycastle.asn1.x500.X500Name;
 
 /**
  * Names in a certificate's subject, as Go reads them: in the order in which they are encoded; if
@@ -14,14 +15,11 @@ import java.util.List;
  */
 public final class Subjects {
 
-    private static final byte[] COMMON_NAME = {0x55, 4, 3};
-    private static final byte[] ORGANIZATION = {0x55, 4, 10};
+    private static final String COMMON_NAME = "2.5.4.3";
+    private static final String ORGANIZATION = "2.5.4.10";
 
-    /** 1.3.6.1.4.1.57683.2, Kubernetes' attribute for the UID of a user. */
-    private static final byte[] UID = {0x2b, 6, 1, 4, 1, (byte) 0x83, (byte) 0xc2, 0x53, 2};
-
-    private static final int UTF8 = 0x0c;
-    private static final int BMP = 0x1e;
+    /** Kubernetes' attribute for the UID of a user. */
+    private static final String UID = "1.3.6.1.4.1.57683.2";
 
     private Subjects() {}
 
@@ -55,28 +53,20 @@ public final class Subjects {
         return values(certificate.getSubjectX500Principal().getEncoded(), UID);
     }
 
-    private static List<String> values(byte[] subject, byte[] type) {
+    /** None if one of them isn't valid text, which Go refuses: such a subject names nobody. */
+    private static List<String> values(byte[] subject, String type) {
         List<String> values = new ArrayList<>();
-        DerReader name = new DerReader(subject).next(DerReader.SEQUENCE);
-        while (name.hasNext()) {
-            DerReader part = name.next();
-            while (part.hasNext()) {
-                DerReader attribute = part.next();
-                if (Arrays.equals(attribute.next().bytes(), type)) {
-                    Charset charset = charset(attribute.tag());
-                    values.add(new String(attribute.next().bytes(), charset));
+        try {
+            for (RDN part : X500Name.getInstance(Der.sequence(subject)).getRDNs()) {
+                for (AttributeTypeAndValue attribute : part.getTypesAndValues()) {
+                    if (attribute.getType().getId().equals(type)) {
+                        values.add(((ASN1String) attribute.getValue()).getString());
+                    }
                 }
             }
+        } catch (IllegalArgumentException | ClassCastException e) {
+            return List.of();
         }
         return values;
-    }
-
-    private static Charset charset(int tag) {
-        return switch (tag) {
-            case UTF8 -> StandardCharsets.UTF_8;
-            case BMP -> StandardCharsets.UTF_16BE;
-            // T.61 is read as Latin-1; the other string types are subsets of ASCII.
-            default -> StandardCharsets.ISO_8859_1;
-        };
     }
 }

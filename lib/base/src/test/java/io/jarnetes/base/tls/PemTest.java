@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.tests.support.OpenSsl;
+import io.jarnetes.text.pem.KeyMatch;
 import io.jarnetes.text.pem.Pem;
 import io.jarnetes.text.pem.TlsException;
 import java.nio.charset.StandardCharsets;
@@ -65,6 +66,28 @@ class PemTest {
         OpenSsl.run(dir, "genpkey -algorithm ed25519 -out ed.key");
         assertThatThrownBy(() -> Pem.publicKeys(dir.resolve("ed.key")))
                 .hasMessageEndingWith("data does not contain any valid RSA or ECDSA public keys");
+    }
+
+    @Test
+    void aKeyWithoutItsPublicHalfIsMatchedToo() throws Exception {
+        OpenSsl.run(dir, "ec -in ec.key -no_public -out own.key");
+        OpenSsl.run(dir, "ecparam -name secp384r1 -genkey -out other.key");
+        OpenSsl.run(dir, "ec -in other.key -no_public -out others.key");
+        assertThat(KeyMatch.complaint(text("ec.crt"), text("own.key"))).isNull();
+        for (String other : List.of("other.key", "others.key")) {
+            assertThat(KeyMatch.complaint(text("ec.crt"), text(other)))
+                    .isEqualTo("tls: private key does not match public key");
+        }
+    }
+
+    /** Go's {@code tls.X509KeyPair} tries all three forms, whatever the label says. */
+    @Test
+    void theLabelOfAKeyMayNameAnotherForm() {
+        for (String name : List.of("ec.key", "rsa.key")) {
+            String relabelled = text(name).replaceAll("(EC|RSA) PRIVATE", "PRIVATE");
+            assertThat(Pem.privateKey(relabelled, name))
+                    .isEqualTo(Pem.privateKey(text(name), name));
+        }
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.jarnetes.base.tls;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.tests.support.RandomInput;
-import io.jarnetes.text.pem.DerReader;
 import io.jarnetes.text.pem.Pem;
 import io.jarnetes.text.pem.TlsException;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -78,11 +78,8 @@ class RandomPemTest {
         List<byte[]> keys = new ArrayList<>();
         for (KeyPair pair : pairs) {
             keys.add(pair.getPrivate().getEncoded());
-            // The third field of PKCS#8 is the key in its older form.
-            DerReader fields = new DerReader(keys.getLast()).next();
-            fields.next();
-            fields.next();
-            keys.add(fields.next().bytes());
+            // PKCS#8 wraps the key in its older form.
+            keys.add(PrivateKeyInfo.getInstance(keys.getLast()).getPrivateKey().getOctets());
         }
         RandomInput.ofBytes("private keys", keys)
                 .refusedWith(TlsException.class)

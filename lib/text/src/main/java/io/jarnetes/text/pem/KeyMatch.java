@@ -2,22 +2,20 @@ package io.jarnetes.text.pem;
 
 import static java.util.stream.Collectors.joining;
 
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
+import java.io.IOException;
 import java.security.PrivateKey;
 import java.security.PublicKey;
-import java.security.Signature;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.RSAKey;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.sec.ECPrivateKey;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.jspecify.annotations.Nullable;
 
 /** Whether a private key belongs to a certificate, in the words of Go's {@code tls.X509KeyPair}. */
 public final class KeyMatch {
-    private static final byte[] PROBE = "probe".getBytes(StandardCharsets.US_ASCII);
-
     private KeyMatch() {}
 
     /**
@@ -27,7 +25,7 @@ public final class KeyMatch {
      */
     public static PrivateKey keyOf(
             X509Certificate certificate, String certificateName, String text, String keyName) {
-        byte[] pkcs8 = Pem.pkcs8Bytes(text, keyName);
+        PrivateKeyInfo pkcs8 = Pem.pkcs8(text, keyName);
         PrivateKey key = Pem.key(pkcs8, keyName);
         String mismatch = mismatch(certificate.getPublicKey(), key, pkcs8);
         if (mismatch != null) {
@@ -74,7 +72,7 @@ public final class KeyMatch {
             return "x509: malformed certificate";
         }
         try {
-            byte[] pkcs8 = PrivateKeys.pkcs8(secret.der());
+            PrivateKeyInfo pkcs8 = PrivateKeys.pkcs8(secret.der());
             return mismatch(certified, PrivateKeys.parse(pkcs8), pkcs8);
         } catch (IllegalArgumentException e) {
             return "tls: failed to parse private key";
@@ -94,14 +92,15 @@ public final class KeyMatch {
      *
      * @param pkcs8 the private key as it was read
      */
-    private static @Nullable String mismatch(PublicKey certified, PrivateKey key, byte[] pkcs8) {
+    private static @Nullable String mismatch(
+            PublicKey certified, PrivateKey key, PrivateKeyInfo pkcs8) {
         if (!type(certified.getAlgorithm()).equals(type(key.getAlgorithm()))) {
             return "tls: private key type does not match public key type";
         }
         boolean pair =
                 certified instanceof RSAKey left && key instanceof RSAKey right
                         ? left.getModulus().equals(right.getModulus())
-                        : holds(pkcs8, certified) || signs(certified, key);
+                        : holds(pkcs8, certified) || derives(pkcs8, certified);
         return pair ? null : "tls: private key does not match public key";
     }
 
@@ -112,45 +111,26 @@ public final class KeyMatch {
 
     /**
      * Whether the private key's file also holds this public key, as openssl and Go write it (RFC
-     * 5915). Comparing the two avoids loading signature code at a program's start.
+     * 5915). Comparing the two avoids computing on the curve at a program's start.
      */
-    private static boolean holds(byte[] pkcs8, PublicKey certified) {
-        if (!certified.getAlgorithm().equals("EC")) {
+    private static boolean holds(PrivateKeyInfo pkcs8, PublicKey certified) {
+        try {
+            return certified.getAlgorithm().equals("EC")
+                    && SubjectPublicKeyInfo.getInstance(certified.getEncoded())
+                            .getPublicKeyData()
+                            .equals(
+                                    ECPrivateKey.getInstance(pkcs8.parsePrivateKey())
+                                            .getPublicKey());
+        } catch (IOException | RuntimeException e) {
+            // The JDK has accepted the key without reading this optional field.
             return false;
         }
-        byte[] info = certified.getEncoded();
-        // A SubjectPublicKeyInfo ends with the point: the byte 4, then x and y.
-        int coordinates = (fieldBits(certified) + 7) / 8 * 2;
-        byte[] point = Arrays.copyOfRange(info, info.length - 1 - coordinates, info.length);
-        int at = pkcs8.length - point.length;
-        for (; at >= 0; at--) {
-            if (Arrays.equals(pkcs8, at, at + point.length, point, 0, point.length)) {
-                return true;
-            }
-        }
-        return false;
     }
 
-    private static int fieldBits(PublicKey key) {
-        return ((java.security.interfaces.ECPublicKey) key)
-                .getParams()
-                .getCurve()
-                .getField()
-                .getFieldSize();
-    }
-
-    private static boolean signs(PublicKey certified, PrivateKey key) {
-        String algorithm = key.getAlgorithm().equals("EC") ? "SHA256withECDSA" : "Ed25519";
+    private static boolean derives(PrivateKeyInfo pkcs8, PublicKey certified) {
         try {
-            Signature signature = Signature.getInstance(algorithm);
-            signature.initSign(key);
-            signature.update(PROBE);
-            byte[] signed = signature.sign();
-            signature.initVerify(certified);
-            signature.update(PROBE);
-            return signature.verify(signed);
-        } catch (GeneralSecurityException e) {
-            // The keys are of different curves.
+            return PublicKeys.derive(pkcs8).equals(certified);
+        } catch (IllegalArgumentException e) {
             return false;
         }
     }

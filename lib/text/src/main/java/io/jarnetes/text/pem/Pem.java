@@ -17,6 +17,7 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -140,12 +141,12 @@ public final class Pem {
 
     /** The first private key of a text; {@code source} names it in errors. */
     public static PrivateKey privateKey(String text, String source) {
-        return key(pkcs8Bytes(text, source), source);
+        return key(pkcs8(text, source), source);
     }
 
     /** The first private key of a text with its public half; {@code source} names it in errors. */
     public static KeyPair keyPair(String text, String source) {
-        byte[] pkcs8 = pkcs8Bytes(text, source);
+        PrivateKeyInfo pkcs8 = pkcs8(text, source);
         try {
             return new KeyPair(PublicKeys.derive(pkcs8), PrivateKeys.parse(pkcs8));
         } catch (IllegalArgumentException e) {
@@ -154,7 +155,7 @@ public final class Pem {
     }
 
     /** The first private key of a text as PKCS#8, with its optional fields. */
-    static byte[] pkcs8Bytes(String text, String source) {
+    static PrivateKeyInfo pkcs8(String text, String source) {
         for (Block block : Blocks.readRepaired(text)) {
             if (block.isEncrypted()) {
                 throw new TlsException(
@@ -175,7 +176,7 @@ public final class Pem {
                 source + " holds no private key; PEM in PKCS#8, PKCS#1 or SEC 1 is needed");
     }
 
-    static PrivateKey key(byte[] pkcs8, String source) {
+    static PrivateKey key(PrivateKeyInfo pkcs8, String source) {
         try {
             return PrivateKeys.parse(pkcs8);
         } catch (IllegalArgumentException e) {

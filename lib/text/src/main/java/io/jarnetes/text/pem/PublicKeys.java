@@ -3,26 +3,28 @@ package io.jarnetes.text.pem;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
-import java.security.KeyPairGenerator;
 import java.security.PublicKey;
-import java.security.SecureRandom;
 import java.security.interfaces.ECPrivateKey;
 import java.security.interfaces.EdECPrivateKey;
 import java.security.interfaces.RSAPrivateCrtKey;
-import java.security.spec.ECPoint;
-import java.security.spec.ECPublicKeySpec;
 import java.security.spec.KeySpec;
-import java.security.spec.NamedParameterSpec;
 import java.security.spec.RSAPublicKeySpec;
 import java.security.spec.X509EncodedKeySpec;
-import java.util.Arrays;
 import java.util.List;
+import org.bouncycastle.asn1.ASN1Integer;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.ASN1Sequence;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.pkcs.RSAPublicKey;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.bouncycastle.asn1.x9.X9ECParameters;
+import org.bouncycastle.crypto.ec.CustomNamedCurves;
+import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
+import org.bouncycastle.math.ec.FixedPointCombMultiplier;
 
 /** Public keys: read from DER, or derived from private keys. */
 public final class PublicKeys {
-    private static final int POINT_OF_SEC1 = 0xa1;
-    private static final int UNCOMPRESSED = 4;
-
     private PublicKeys() {}
 
     /**
@@ -31,13 +33,15 @@ public final class PublicKeys {
      * @throws IllegalArgumentException saying what is wrong with it
      */
     public static PublicKey parse(byte[] der) {
-        DerReader key = new DerReader(der).next(DerReader.SEQUENCE);
-        if (key.isNext(DerReader.INTEGER)) {
-            BigInteger modulus = new BigInteger(key.next().bytes());
-            BigInteger exponent = new BigInteger(key.next(DerReader.INTEGER).bytes());
-            return generate("RSA", new RSAPublicKeySpec(modulus, exponent));
+        ASN1Sequence key = Der.sequence(der);
+        if (key.size() != 2) {
+            throw new IllegalArgumentException("it isn't a valid key");
         }
-        return generate(PrivateKeys.algorithm(key), new X509EncodedKeySpec(der));
+        if (key.getObjectAt(0) instanceof ASN1Integer) {
+            RSAPublicKey rsa = RSAPublicKey.getInstance(key);
+            return generate("RSA", new RSAPublicKeySpec(rsa.getModulus(), rsa.getPublicExponent()));
+        }
+        return generate(SubjectPublicKeyInfo.getInstance(key));
     }
 
     /**
@@ -47,9 +51,7 @@ public final class PublicKeys {
     public static PublicKey parsePkix(byte[] der) {
         IllegalArgumentException malformed = new IllegalArgumentException("it isn't a valid key");
         // The JDK would also take indefinite lengths, and ignore bytes after the key.
-        if (new DerReader(der).nextEncoded().length != der.length) {
-            throw malformed;
-        }
+        var _ = Der.sequence(der);
         for (String algorithm : List.of("Ed25519", "EC", "RSA", "X25519", "DSA")) {
             try {
                 return generate(algorithm, new X509EncodedKeySpec(der));
@@ -62,16 +64,40 @@ public final class PublicKeys {
     }
 
     /** The public half of a private key; throws like {@link #parse}. */
-    static PublicKey derive(byte[] pkcs8) {
-        return switch (PrivateKeys.parse(pkcs8)) {
+    static PublicKey derive(PrivateKeyInfo key) {
+        AlgorithmIdentifier algorithm = key.getPrivateKeyAlgorithm();
+        return switch (PrivateKeys.parse(key)) {
             case RSAPrivateCrtKey rsa ->
                     generate(
                             "RSA", new RSAPublicKeySpec(rsa.getModulus(), rsa.getPublicExponent()));
             case ECPrivateKey ec ->
-                    generate("EC", new ECPublicKeySpec(point(ec, pkcs8), ec.getParams()));
-            case EdECPrivateKey edwards -> ofSeed(edwards.getBytes().orElseThrow());
+                    generate(new SubjectPublicKeyInfo(algorithm, point(algorithm, ec.getS())));
+            case EdECPrivateKey edwards -> {
+                var seed = new Ed25519PrivateKeyParameters(edwards.getBytes().orElseThrow());
+                yield generate(
+                        new SubjectPublicKeyInfo(algorithm, seed.generatePublicKey().getEncoded()));
+            }
             default -> throw new IllegalArgumentException("its public key can't be derived");
         };
+    }
+
+    private static byte[] point(AlgorithmIdentifier algorithm, BigInteger secret) {
+        X9ECParameters curve =
+                algorithm.getParameters() instanceof ASN1ObjectIdentifier name
+                        ? CustomNamedCurves.getByOID(name)
+                        : null;
+        if (curve == null) {
+            throw new IllegalArgumentException("its elliptic curve isn't supported");
+        }
+        if (secret.signum() <= 0 || secret.compareTo(curve.getN()) >= 0) {
+            throw new IllegalArgumentException("it isn't a valid EC key");
+        }
+        return new FixedPointCombMultiplier().multiply(curve.getG(), secret).getEncoded(false);
+    }
+
+    private static PublicKey generate(SubjectPublicKeyInfo key) {
+        return generate(
+                PrivateKeys.algorithm(key.getAlgorithm()), new X509EncodedKeySpec(Der.bytes(key)));
     }
 
     private static PublicKey generate(String algorithm, KeySpec spec) {
@@ -79,49 +105,6 @@ public final class PublicKeys {
             return KeyFactory.getInstance(algorithm).generatePublic(spec);
         } catch (GeneralSecurityException e) {
             throw new IllegalArgumentException("it isn't a valid " + algorithm + " key", e);
-        }
-    }
-
-    /** Most keys include their point (RFC 5915); for the others it is computed. */
-    private static ECPoint point(ECPrivateKey key, byte[] pkcs8) {
-        DerReader outer = new DerReader(pkcs8).next(DerReader.SEQUENCE);
-        outer.next(DerReader.INTEGER);
-        outer.next(DerReader.SEQUENCE);
-        DerReader sec1 = outer.next(DerReader.OCTET_STRING).next(DerReader.SEQUENCE);
-        while (sec1.hasNext()) {
-            if (!sec1.isNext(POINT_OF_SEC1)) {
-                sec1.next();
-                continue;
-            }
-            // The first byte of a BIT STRING counts its unused bits.
-            byte[] bits = sec1.next().next(DerReader.BIT_STRING).bytes();
-            if (bits.length > 2 && bits[1] == UNCOMPRESSED) {
-                int middle = 2 + (bits.length - 2) / 2;
-                return new ECPoint(
-                        new BigInteger(1, Arrays.copyOfRange(bits, 2, middle)),
-                        new BigInteger(1, Arrays.copyOfRange(bits, middle, bits.length)));
-            }
-        }
-        return CurvePoints.multiply(key.getParams(), key.getS());
-    }
-
-    /** The JDK's generator takes its random bytes as the private key, so it gets the known key. */
-    private static PublicKey ofSeed(byte[] seed) {
-        SecureRandom fixed =
-                new SecureRandom() {
-                    private static final long serialVersionUID = 1L;
-
-                    @Override
-                    public void nextBytes(byte[] target) {
-                        System.arraycopy(seed, 0, target, 0, target.length);
-                    }
-                };
-        try {
-            KeyPairGenerator generator = KeyPairGenerator.getInstance("Ed25519");
-            generator.initialize(NamedParameterSpec.ED25519, fixed);
-            return generator.generateKeyPair().getPublic();
-        } catch (GeneralSecurityException e) {
-            throw new IllegalArgumentException("its public key can't be derived", e);
         }
     }
 }
