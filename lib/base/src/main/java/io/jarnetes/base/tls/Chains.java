@@ -44,7 +44,10 @@ final class Chains {
 
         private boolean isAllowedBy(X509Certificate certificate) throws CertificateException {
             List<String> usages = certificate.getExtendedKeyUsage();
-            return usages == null || usages.contains(identifier) || usages.contains(ANY);
+            return usages == null
+                    || usages.isEmpty()
+                    || usages.contains(identifier)
+                    || usages.contains(ANY);
         }
     }
 

@@ -59,7 +59,10 @@ class RandomPemTest {
 
     @Test
     void certificates() {
-        RandomInput.ofBytes("certificates", List.of(Pem.blocks(certificate).getFirst().der()))
+        String nameless = Pem.read(Path.of("src/test/testdata/nameless.crt"));
+        RandomInput.ofBytes(
+                        "certificates",
+                        Pem.blocks(certificate + nameless).stream().map(Pem.Block::der).toList())
                 .refusedWith(TlsException.class)
                 .feed(1000, der -> Pem.publicKey(Pem.text("CERTIFICATE", der), "file"));
     }

@@ -126,6 +126,17 @@ class UnusualNamesTest {
         assertThat(refusal(leaf, authority)).contains(reason);
     }
 
+    /** The second name is a directory name with invalid content. */
+    @ParameterizedTest
+    @ValueSource(strings = {"/", "/CN=leaf"})
+    void anEmptyListOfUsagesAndAnUnknownNameAreIgnored(String subject) throws Exception {
+        X509Certificate authority = make("ca", "/CN=ca", AUTHORITY, P256);
+        String extensions = "extendedKeyUsage=DER:3000 + subjectAltName=DER:3007820161a4020500";
+        X509Certificate leaf = issue(subject, extensions, "");
+        assertThat(refusal(leaf, authority)).isEmpty();
+        assertThat(AltNames.of(leaf).dns()).containsExactly("a");
+    }
+
     @Test
     void signaturesAreVerifiedWithoutNames() throws Exception {
         X509Certificate authority = make("ca", "/", AUTHORITY, "rsa:2048");

@@ -6,8 +6,10 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import org.bouncycastle.asn1.ASN1Encodable;
+import org.bouncycastle.asn1.ASN1IA5String;
 import org.bouncycastle.asn1.ASN1OctetString;
-import org.bouncycastle.asn1.ASN1String;
+import org.bouncycastle.asn1.ASN1TaggedObject;
+import org.bouncycastle.asn1.BERTags;
 import org.bouncycastle.asn1.x509.GeneralName;
 
 /**
@@ -46,7 +48,8 @@ public record AltName(Kind kind, String text) {
     static List<AltName> parse(byte[] der) throws UnknownHostException {
         List<AltName> names = new ArrayList<>();
         for (ASN1Encodable element : Der.sequence(der)) {
-            GeneralName name = GeneralName.getInstance(element);
+            // Only the known kinds are parsed, so that a fault in another can't hide them.
+            ASN1TaggedObject name = ASN1TaggedObject.getInstance(element, BERTags.CONTEXT_SPECIFIC);
             switch (name.getTagNo()) {
                 case GeneralName.rfc822Name -> names.add(new AltName(Kind.EMAIL, string(name)));
                 case GeneralName.dNSName -> names.add(new AltName(Kind.DNS, string(name)));
@@ -59,12 +62,12 @@ public record AltName(Kind kind, String text) {
         return names;
     }
 
-    private static String string(GeneralName name) {
-        return ((ASN1String) name.getName()).getString();
+    private static String string(ASN1TaggedObject name) {
+        return ASN1IA5String.getInstance(name, false).getString();
     }
 
-    private static String address(GeneralName name) throws UnknownHostException {
-        byte[] bytes = ASN1OctetString.getInstance(name.getName()).getOctets();
+    private static String address(ASN1TaggedObject name) throws UnknownHostException {
+        byte[] bytes = ASN1OctetString.getInstance(name, false).getOctets();
         return InetAddress.getByAddress(bytes).getHostAddress();
     }
 }

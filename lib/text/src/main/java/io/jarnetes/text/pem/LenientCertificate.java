@@ -22,7 +22,6 @@ import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.ASN1Sequence;
 import org.bouncycastle.asn1.x509.BasicConstraints;
-import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.Extensions;
 import org.bouncycastle.asn1.x509.TBSCertificate;
@@ -64,7 +63,8 @@ final class LenientCertificate extends X509Certificate {
     }
 
     /** Parses all that verification reads, so that a damaged limit never counts as no limit. */
-    private LenientCertificate(byte[] der) throws UnknownHostException {
+    private LenientCertificate(byte[] der)
+            throws UnknownHostException, CertificateParsingException {
         ASN1Sequence parts = Der.sequence(der);
         var whole = org.bouncycastle.asn1.x509.Certificate.getInstance(parts);
         this.der = der.clone();
@@ -82,7 +82,7 @@ final class LenientCertificate extends X509Certificate {
         Extensions extensions = fields.getExtensions();
         pathLength = pathLength(BasicConstraints.fromExtensions(extensions));
         usages = usages(Extensions.getExtensionParsedValue(extensions, Extension.keyUsage));
-        var _ = ExtendedKeyUsage.fromExtensions(extensions);
+        var _ = getExtendedKeyUsage();
         Extension names = Extensions.getExtension(extensions, Extension.subjectAlternativeName);
         if (names != null) {
             var _ = AltName.parse(names.getExtnValue().getOctets());
