@@ -6,22 +6,21 @@ import io.jarnetes.cluster.spec.ConsoleOptions.Mode;
 import io.jarnetes.cluster.text.UserException;
 
 /** The flags of {@code up} for its console. */
-final class ConsoleFlags {
+final class ConsoleFlags extends FlagGroup {
 
-    private final Flag<String> mode;
-    private final Flag<Integer> port;
+    private final Flag<String> mode =
+            flags.string(
+                    "console",
+                    "on",
+                    "The web console: on, read-only or off. With --temporary it is off unless you ask for it.");
+    private final Flag<Integer> port =
+            flags.port(
+                    "console-port",
+                    ConsoleOptions.USUAL.port(),
+                    "The console's port on 127.0.0.1. Without this flag, a free one is used if the usual one is taken.");
 
     ConsoleFlags(OwnFlags flags) {
-        mode =
-                flags.string(
-                        "console",
-                        "on",
-                        "The web console: on, read-only or off. With --temporary it is off unless you ask for it.");
-        port =
-                flags.port(
-                        "console-port",
-                        ConsoleOptions.USUAL.port(),
-                        "The console's port on 127.0.0.1. Without this flag, a free one is used if the usual one is taken.");
+        super(flags);
     }
 
     ConsoleOptions options(boolean temporary, boolean ephemeral) {

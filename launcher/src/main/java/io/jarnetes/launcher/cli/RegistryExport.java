@@ -24,16 +24,27 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The flags and the output of {@code jarnetes registry export}. */
-final class RegistryExport {
+final class RegistryExport extends FlagGroup {
     private final Flag<String> snapshot;
     private final Flag<String> namespace;
     private final Flag<Long> revision;
     private final Flag<String> output;
-    private final Flag<Boolean> secrets;
-    private final Flag<Boolean> owned;
-    private final Flag<Boolean> uncertain;
-    private final Flag<Long> since;
-    private final Flag<String> folder;
+    private final Flag<Boolean> secrets =
+            flags.bool("secrets", false, "Export Secrets too, which include Helm's releases.");
+    private final Flag<Boolean> owned =
+            flags.bool("owned", false, "Export the objects that an operator owns too.");
+    private final Flag<Boolean> uncertain =
+            flags.bool(
+                    "uncertain",
+                    false,
+                    "With --salvage, export values that may never have been stored too.");
+    private final Flag<Long> since =
+            flags.revision("deleted-since", "Export what was deleted after this revision.");
+    private final Flag<String> folder =
+            flags.string(
+                    "output-dir",
+                    "",
+                    "Export into this new folder, and print the commands that apply it.");
 
     RegistryExport(
             OwnFlags flags,
@@ -41,24 +52,11 @@ final class RegistryExport {
             Flag<String> namespace,
             Flag<Long> revision,
             Flag<String> output) {
+        super(flags);
         this.snapshot = snapshot;
         this.namespace = namespace;
         this.revision = revision;
         this.output = output;
-        secrets =
-                flags.bool("secrets", false, "Export Secrets too, which include Helm's releases.");
-        owned = flags.bool("owned", false, "Export the objects that an operator owns too.");
-        uncertain =
-                flags.bool(
-                        "uncertain",
-                        false,
-                        "With --salvage, export values that may never have been stored too.");
-        since = flags.revision("deleted-since", "Export what was deleted after this revision.");
-        folder =
-                flags.string(
-                        "output-dir",
-                        "",
-                        "Export into this new folder, and print the commands that apply it.");
     }
 
     boolean needsNoObject() {

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * of these counts: {@code --endpoints}, {@code --data-dir}, etcdctl's environment variables, the
  * default data directory.
  */
-public final class RegistrySource {
+public final class RegistrySource extends FlagGroup {
 
     private static final String ENCRYPTION = Value.ENCRYPTION_FLAG;
 
@@ -44,54 +44,44 @@ public final class RegistrySource {
     /** How long an etcd elsewhere may take to answer; the same as etcdctl's limit. */
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(5);
 
-    final Flag<String> dataDir;
-    private final Flag<List<String>> endpoints;
-    private final Flag<String> authorities;
-    private final Flag<String> certificate;
-    private final Flag<String> key;
-    private final Flag<Boolean> skipVerify;
-    private final Flag<String> user;
-    private final Flag<String> password;
-    private final Flag<String> encryption;
-    private final Flag<Duration> timeout;
-    private final Flag<Boolean> salvage;
+    final Flag<String> dataDir = flags.dataDir("The directory given to `up`.");
+    private final Flag<List<String>> endpoints =
+            flags.strings(
+                    "endpoints",
+                    List.of(),
+                    "Client URLs of another etcd. This flag and those for TLS and users work as"
+                            + " in etcdctl, with their variables, such as ETCDCTL_ENDPOINTS.");
+    private final Flag<String> authorities =
+            flags.string("cacert", "", "Certificate authorities that signed etcd's certificates.");
+    private final Flag<String> certificate =
+            flags.string("cert", "", "Client certificate for etcd.");
+    private final Flag<String> key = flags.string("key", "", "Private key for --cert.");
+    private final Flag<Boolean> skipVerify =
+            flags.bool("insecure-skip-tls-verify", false, "Accept any certificate from etcd.");
+    private final Flag<String> user = flags.string("user", "", "A user of etcd, as NAME:PASSWORD.");
+    private final Flag<String> password = flags.string("password", "", "The password of --user.");
+    private final Flag<Duration> timeout =
+            flags.duration(
+                    "command-timeout",
+                    Duration.ZERO,
+                    "How long to wait for each answer of etcd; without it 5s, or 30s for a data"
+                            + " directory, and longer on a busy machine.");
+    private final Flag<String> encryption =
+            flags.string(
+                    ENCRYPTION,
+                    "",
+                    "The API server's encryption configuration, to decrypt values; not needed"
+                            + " for a data directory of `up`.");
+    private final Flag<Boolean> salvage =
+            flags.bool(
+                    "salvage",
+                    false,
+                    "Read what is intact in a damaged backup, and look for compacted values in its"
+                            + " free pages and WAL. Doubtful values are marked, and those that can't"
+                            + " be decoded fail no list.");
 
     public RegistrySource(OwnFlags flags) {
-        dataDir = flags.dataDir("The directory given to `up`.");
-        endpoints =
-                flags.strings(
-                        "endpoints",
-                        List.of(),
-                        "Client URLs of another etcd. This flag and those for TLS and users work as"
-                                + " in etcdctl, with their variables, such as ETCDCTL_ENDPOINTS.");
-        authorities =
-                flags.string(
-                        "cacert", "", "Certificate authorities that signed etcd's certificates.");
-        certificate = flags.string("cert", "", "Client certificate for etcd.");
-        key = flags.string("key", "", "Private key for --cert.");
-        skipVerify =
-                flags.bool("insecure-skip-tls-verify", false, "Accept any certificate from etcd.");
-        user = flags.string("user", "", "A user of etcd, as NAME:PASSWORD.");
-        password = flags.string("password", "", "The password of --user.");
-        timeout =
-                flags.duration(
-                        "command-timeout",
-                        Duration.ZERO,
-                        "How long to wait for each answer of etcd; without it 5s, or 30s for a data"
-                                + " directory, and longer on a busy machine.");
-        encryption =
-                flags.string(
-                        ENCRYPTION,
-                        "",
-                        "The API server's encryption configuration, to decrypt values; not needed"
-                                + " for a data directory of `up`.");
-        salvage =
-                flags.bool(
-                        "salvage",
-                        false,
-                        "Read what is intact in a damaged backup, and look for compacted values in its"
-                                + " free pages and WAL. Doubtful values are marked, and those that can't"
-                                + " be decoded fail no list.");
+        super(flags);
     }
 
     /** Opens a backup. With {@code --salvage}, it reports the result on standard error. */

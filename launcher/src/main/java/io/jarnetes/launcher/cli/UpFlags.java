@@ -16,116 +16,102 @@ import java.util.List;
 import java.util.Map;
 
 /** The flags of {@code up} that become a {@link ClusterSpec}. */
-final class UpFlags {
+final class UpFlags extends FlagGroup {
 
     private static final ClusterSpec DEFAULTS = ClusterSpec.usual(Path.of(ClusterSpec.DATA_DIR));
     private static final List<String> MEDIA_TYPES =
             List.of(DEFAULTS.storageMediaType(), "application/vnd.kubernetes.protobuf");
 
-    private final Flag<Integer> members;
-    private final Flag<Integer> nodes;
-    private final WorkerFlags workers;
-    private final Flag<String> bindAddress;
-    private final Flag<List<String>> sans;
-    private final Flag<Integer> apiserverPort;
-    private final Flag<List<String>> clientPorts;
-    private final Flag<List<String>> peerPorts;
-    private final Flag<Boolean> ephemeral;
-    private final Flag<Boolean> insecureEtcd;
-    private final Flag<String> mediaType;
-    private final Flag<Integer> verbosity;
-    private final Flag<Boolean> apiOnly;
-    private final Flag<Boolean> checkPods;
-    private final Flag<List<String>> missingImages;
-    private final Map<String, Flag<List<String>>> args = new HashMap<>();
-    private final Flag<Boolean> staticPods;
-    private final ConsoleFlags console;
+    private final Flag<Integer> members =
+            flags.number(
+                    "members",
+                    ClusterSpec.MEMBERS,
+                    1,
+                    ClusterSpec.MOST_MEMBERS,
+                    "Number of etcd members that a new cluster begins with.");
+    private final Flag<Integer> nodes =
+            flags.number(
+                    "nodes", DEFAULTS.nodes(), 0, Integer.MAX_VALUE, "Number of simulated nodes.");
+    private final WorkerFlags workers = new WorkerFlags(flags);
+    private final Flag<String> bindAddress =
+            flags.string(
+                    "bind-address",
+                    ClusterSpec.LOOPBACK,
+                    "Where the API server and etcd's client ports listen: an address of this"
+                            + " machine, or 0.0.0.0 for all of them.");
+    private final Flag<List<String>> sans =
+            flags.strings(
+                    "san",
+                    List.of(),
+                    "Additional DNS names and IP addresses for the certificates of the API server"
+                            + " and etcd; those that it listens on are included anyway.");
+    private final Flag<Integer> apiserverPort =
+            flags.port("apiserver-port", DEFAULTS.apiserverPort(), "The API server's port.");
+    private final Flag<List<String>> clientPorts =
+            flags.strings(
+                    "etcd-client-ports",
+                    words(DEFAULTS.etcdClientPorts()),
+                    "Ports for etcd's clients, one for each member.");
+    private final Flag<List<String>> peerPorts =
+            flags.strings(
+                    "etcd-peer-ports",
+                    words(DEFAULTS.etcdPeerPorts()),
+                    "Ports for connections between etcd's members, one for each member.");
+    private final Flag<Boolean> ephemeral =
+            flags.bool(
+                    "ephemeral-ports",
+                    false,
+                    "Use any free ports instead of the usual ones, so that several control planes"
+                            + " can run at once.");
+    private final Flag<Boolean> insecureEtcd =
+            flags.bool("insecure-etcd", false, "Plain HTTP for etcd, without certificates.");
+    private final Flag<String> mediaType =
+            flags.string(
+                    "storage-media-type",
+                    DEFAULTS.storageMediaType(),
+                    "How objects are stored in etcd: application/json or"
+                            + " application/vnd.kubernetes.protobuf.");
+    private final Flag<Integer> verbosity =
+            flags.number("v", 0, 0, Integer.MAX_VALUE, "Verbosity of the logs.");
+    private final Flag<Boolean> apiOnly =
+            flags.bool(
+                    "api-only",
+                    false,
+                    "Run only etcd and the API server, without controllers, scheduler and"
+                            + " nodes. Pods then need no ServiceAccount.");
+    private final Flag<Boolean> checkPods =
+            flags.bool(
+                    "check-pods",
+                    true,
+                    "Have simulated nodes check Pods as a kubelet does. If false, Pods"
+                            + " become ready whatever they refer to or run.");
+    private final Flag<List<String>> missingImages =
+            flags.strings(
+                    "missing-images",
+                    List.of(),
+                    "Images that simulated nodes can't pull: NAME, NAME:TAG, or REGISTRY/ for all that need a pull secret for it.");
+    private final Map<String, Flag<List<String>>> args = programFlags();
+    private final Flag<Boolean> staticPods =
+            flags.bool(
+                    "static-pods",
+                    false,
+                    "Show the components as Pods in kube-system, and configure them by the files in manifests/, as with kubeadm. The data directory remembers this.");
+    private final ConsoleFlags console = new ConsoleFlags(flags);
 
     UpFlags(OwnFlags flags) {
-        members =
-                flags.number(
-                        "members",
-                        ClusterSpec.MEMBERS,
-                        1,
-                        ClusterSpec.MOST_MEMBERS,
-                        "Number of etcd members that a new cluster begins with.");
-        nodes =
-                flags.number(
-                        "nodes",
-                        DEFAULTS.nodes(),
-                        0,
-                        Integer.MAX_VALUE,
-                        "Number of simulated nodes.");
-        workers = new WorkerFlags(flags);
-        bindAddress =
-                flags.string(
-                        "bind-address",
-                        ClusterSpec.LOOPBACK,
-                        "Where the API server and etcd's client ports listen: an address of this"
-                                + " machine, or 0.0.0.0 for all of them.");
-        sans =
-                flags.strings(
-                        "san",
-                        List.of(),
-                        "Additional DNS names and IP addresses for the certificates of the API server"
-                                + " and etcd; those that it listens on are included anyway.");
-        apiserverPort =
-                flags.port("apiserver-port", DEFAULTS.apiserverPort(), "The API server's port.");
-        clientPorts =
-                flags.strings(
-                        "etcd-client-ports",
-                        words(DEFAULTS.etcdClientPorts()),
-                        "Ports for etcd's clients, one for each member.");
-        peerPorts =
-                flags.strings(
-                        "etcd-peer-ports",
-                        words(DEFAULTS.etcdPeerPorts()),
-                        "Ports for connections between etcd's members, one for each member.");
-        ephemeral =
-                flags.bool(
-                        "ephemeral-ports",
-                        false,
-                        "Use any free ports instead of the usual ones, so that several control planes"
-                                + " can run at once.");
-        insecureEtcd =
-                flags.bool("insecure-etcd", false, "Plain HTTP for etcd, without certificates.");
-        mediaType =
-                flags.string(
-                        "storage-media-type",
-                        DEFAULTS.storageMediaType(),
-                        "How objects are stored in etcd: application/json or"
-                                + " application/vnd.kubernetes.protobuf.");
-        verbosity = flags.number("v", 0, 0, Integer.MAX_VALUE, "Verbosity of the logs.");
+        super(flags);
         flags.shorthand('v', verbosity);
-        apiOnly =
-                flags.bool(
-                        "api-only",
-                        false,
-                        "Run only etcd and the API server, without controllers, scheduler and"
-                                + " nodes. Pods then need no ServiceAccount.");
-        checkPods =
-                flags.bool(
-                        "check-pods",
-                        true,
-                        "Have simulated nodes check Pods as a kubelet does. If false, Pods"
-                                + " become ready whatever they refer to or run.");
-        missingImages =
-                flags.strings(
-                        "missing-images",
-                        List.of(),
-                        "Images that simulated nodes can't pull: NAME, NAME:TAG, or REGISTRY/ for all that need a pull secret for it.");
+    }
+
+    private Map<String, Flag<List<String>>> programFlags() {
+        Map<String, Flag<List<String>>> byProgram = new HashMap<>();
         for (String program : ComponentOptions.PROGRAMS) {
             String usage =
                     "A flag for %s, as NAME=VALUE, which replaces ours; may be repeated. Later starts keep these flags unless they get others; an empty one forgets them."
                             .formatted(program);
-            args.put(program, flags.all().stringArray(program + "-arg", List.of(), usage));
+            byProgram.put(program, flags.all().stringArray(program + "-arg", List.of(), usage));
         }
-        staticPods =
-                flags.bool(
-                        "static-pods",
-                        false,
-                        "Show the components as Pods in kube-system, and configure them by the files in manifests/, as with kubeadm. The data directory remembers this.");
-        console = new ConsoleFlags(flags);
+        return byProgram;
     }
 
     /**

@@ -17,51 +17,46 @@ import java.util.List;
 /**
  * The flags of {@code up} for real workers. Those that aren't given stay as they were last time.
  */
-public final class WorkerFlags {
+public final class WorkerFlags extends FlagGroup {
 
     private static final int MOST_CONTAINERS = 20;
 
-    private final Flag<Integer> containers;
-    private final Flag<String> image;
-    private final Flag<Boolean> isolated;
-    private final Flag<String> advertise;
-    private final Flag<List<String>> external;
-    private final Flag<List<String>> addons;
+    private final Flag<Integer> containers =
+            flags.number(
+                    "workers",
+                    0,
+                    0,
+                    MOST_CONTAINERS,
+                    "Number of real workers to start in Docker, instead of simulated nodes;"
+                            + " needs Linux.");
+    private final Flag<String> image =
+            flags.string(
+                    "worker-image",
+                    "",
+                    "Image for --workers, instead of ours, which is built if it is missing.");
+    private final Flag<Boolean> isolated =
+            flags.bool(
+                    "isolate-workers",
+                    false,
+                    "Let --workers reach only each other and this machine.");
+    private final Flag<String> advertise =
+            flags.string(
+                    "advertise-address",
+                    "",
+                    "Set the cluster up for real workers that you start yourself, and that"
+                            + " reach this machine at this IPv4 address or name.");
+    private final Flag<List<String>> external =
+            flags.strings(
+                    "external-workers",
+                    List.of(),
+                    "Workers that you start yourself, as NAME=ADDRESS or as a NAME that"
+                            + " resolves; their serving certificates are approved.");
+    private final Flag<List<String>> addons =
+            flags.strings(
+                    "addons", List.of(), "Add-ons for real workers: " + Addon.choices() + ".");
 
     public WorkerFlags(OwnFlags flags) {
-        containers =
-                flags.number(
-                        "workers",
-                        0,
-                        0,
-                        MOST_CONTAINERS,
-                        "Number of real workers to start in Docker, instead of simulated nodes;"
-                                + " needs Linux.");
-        image =
-                flags.string(
-                        "worker-image",
-                        "",
-                        "Image for --workers, instead of ours, which is built if it is missing.");
-        isolated =
-                flags.bool(
-                        "isolate-workers",
-                        false,
-                        "Let --workers reach only each other and this machine.");
-        advertise =
-                flags.string(
-                        "advertise-address",
-                        "",
-                        "Set the cluster up for real workers that you start yourself, and that"
-                                + " reach this machine at this IPv4 address or name.");
-        external =
-                flags.strings(
-                        "external-workers",
-                        List.of(),
-                        "Workers that you start yourself, as NAME=ADDRESS or as a NAME that"
-                                + " resolves; their serving certificates are approved.");
-        addons =
-                flags.strings(
-                        "addons", List.of(), "Add-ons for real workers: " + Addon.choices() + ".");
+        super(flags);
     }
 
     /**
