@@ -157,12 +157,7 @@ public final class ChallengeCommand extends OwnCommand {
                     case "test" -> List.of(ephemeral, wait);
                     default -> List.of(dataDir, lang);
                 };
-        for (Flag<?> flag : flags.all().all()) {
-            if (flag.changed() && !known.contains(flag)) {
-                throw new UserException(
-                        "`challenge %s` has no use for --%s".formatted(verb, flag.name()));
-            }
-        }
+        flags.refuseAllBut(known, "`challenge " + verb + "` has no use for");
         List<String> outputs =
                 verb.equals("list") ? List.of("text", "name", "json") : List.of("text", "json");
         if (!outputs.contains(output.get())) {

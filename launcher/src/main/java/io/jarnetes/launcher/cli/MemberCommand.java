@@ -54,14 +54,7 @@ public final class MemberCommand extends OwnCommand {
 
     @Override
     protected int run(Invocation invocation, List<String> words) {
-        String action =
-                words.stream()
-                        .findFirst()
-                        .filter(words()::contains)
-                        .orElseThrow(() ->
-                                new UserException(
-                                        "the first word must be one of "
-                                                + String.join(", ", words())));
+        String action = action(words);
         List<String> members =
                 words.stream()
                         .skip(1)

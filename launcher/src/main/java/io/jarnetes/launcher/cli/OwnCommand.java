@@ -69,6 +69,14 @@ public abstract class OwnCommand implements Program {
         }
     }
 
+    /** Returns the first word, which must be one of {@link #words}. */
+    protected final String action(List<String> given) {
+        if (given.isEmpty() || !words().contains(given.getFirst())) {
+            throw new UserException("the first word must be one of " + String.join(", ", words()));
+        }
+        return given.getFirst();
+    }
+
     /** The value of the flag, or {@code otherwise} if the flag wasn't given. */
     public static <T> T chosen(Flag<T> flag, T otherwise) {
         return flag.changed() ? flag.get() : otherwise;

@@ -186,6 +186,15 @@ public final class OwnFlags {
         };
     }
 
+    /** Refuses the first flag that was given but isn't allowed; its name ends the message. */
+    void refuseAllBut(List<Flag<?>> allowed, String message) {
+        for (Flag<?> flag : flags.all()) {
+            if (flag.changed() && !allowed.contains(flag)) {
+                throw new UserException(message + " --" + flag.name());
+            }
+        }
+    }
+
     /** All flags. */
     public Flags all() {
         return flags;

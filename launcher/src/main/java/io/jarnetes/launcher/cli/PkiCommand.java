@@ -28,7 +28,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** {@code jarnetes pki init|inspect|renew|repair|etcd-root}. */
@@ -166,35 +165,27 @@ public final class PkiCommand extends OwnCommand {
         if (!onlyFlags && words.size() != 2) {
             throw new UserException("`pki " + command + "` needs one directory");
         }
-        for (Flag<?> flag : flags.all().all()) {
-            if (flag.changed() && !allowed.getOrDefault(command, List.of()).contains(flag)) {
-                throw new UserException("`pki " + command + "` has no flag --" + flag.name());
-            }
-        }
+        flags.refuseAllBut(
+                allowed.getOrDefault(command, List.of()), "`pki " + command + "` has no flag");
     }
 
     private PkiOptions options() {
         Hosts.checkSans(san.get());
-        refuse(
-                nodes,
-                Hosts::isNodeName,
-                "isn't a valid node name: use lower case letters, digits, '-' and '.'");
+        for (String node : nodes.get()) {
+            if (!Hosts.isNodeName(node)) {
+                throw new UserException(
+                        "--nodes: \"%s\" isn't a valid node name: use lower case letters, digits, '-' and '.'"
+                                .formatted(node));
+            }
+        }
         PkiOptions usual = PkiOptions.workshop();
         return new PkiOptions(
                 Algorithm.named(algorithm.get()),
                 Duration.ofDays(days.get()),
                 san.get(),
                 nodes.get(),
-                server.changed() ? server.get() : usual.adminServer(),
-                server.changed() ? server.get() : usual.componentServer());
-    }
-
-    private static void refuse(Flag<List<String>> flag, Predicate<String> wanted, String why) {
-        for (String word : flag.get()) {
-            if (!wanted.test(word)) {
-                throw new UserException("--%s: \"%s\" %s".formatted(flag.name(), word, why));
-            }
-        }
+                chosen(server, usual.adminServer()),
+                chosen(server, usual.componentServer()));
     }
 
     private void init(Invocation invocation) {

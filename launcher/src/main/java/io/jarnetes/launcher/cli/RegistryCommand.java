@@ -223,11 +223,7 @@ public final class RegistryCommand extends OwnCommand {
     }
 
     private void repair(String key, Invocation invocation) {
-        for (Flag<?> flag : flags.all().all()) {
-            if (flag.changed() && !flag.equals(remove) && !flag.equals(source.dataDir)) {
-                throw new UserException("`registry repair` has no flag --" + flag.name());
-            }
-        }
+        flags.refuseAllBut(List.of(remove, source.dataDir), "`registry repair` has no flag");
         Path dir = OwnFlags.directory(source.dataDir);
         if (!DirectoryLock.isHeld(dir)) {
             throw new UserException(ChallengePolicy.orUsual(dir).nothingRuns(dir));

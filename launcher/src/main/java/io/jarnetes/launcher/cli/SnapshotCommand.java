@@ -68,10 +68,7 @@ public final class SnapshotCommand extends OwnCommand {
 
     @Override
     protected int run(Invocation invocation, List<String> words) throws IOException {
-        String verb = words.isEmpty() ? "" : words.getFirst();
-        if (!words().contains(verb)) {
-            throw new UserException("the first word must be one of " + String.join(", ", words()));
-        }
+        String verb = action(words);
         if (words.size() > (verb.equals("list") ? 1 : 2)) {
             throw new UserException(
                     "`snapshot %s` has no use for \"%s\"".formatted(verb, words.getLast()));
