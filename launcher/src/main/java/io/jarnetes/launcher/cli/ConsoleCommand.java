@@ -43,7 +43,7 @@ public final class ConsoleCommand extends OwnCommand {
             """;
 
     private final RegistrySource source = new RegistrySource(flags);
-    private final Flag<String> snapshot = RegistrySource.snapshotFlag(flags);
+    private final Flag<String> snapshot = source.snapshotFlag();
     private final Flag<Integer> port =
             flags.port("port", 0, "The page's port on 127.0.0.1; without it, a free one.");
 
@@ -67,37 +67,13 @@ public final class ConsoleCommand extends OwnCommand {
             source.refuseEtcdFlags();
             try (Backup backup = source.open(Path.of(snapshot.get()), invocation)) {
                 StoredValues values = source.valuesOf(backup, invocation.env());
-                ConsoleConfig config = config(invocation);
-                serve(
-                        invocation,
-                        config,
-                        () ->
-                                features(
-                                        Source.snapshot(
-                                                snapshot.get(),
-                                                backup.store(),
-                                                values,
-                                                source.registryFlags(Path.of(snapshot.get()))),
-                                        null,
-                                        config));
+                serve(invocation, null, () -> source.forConsole(snapshot.get(), backup, values));
             }
         } else {
             EtcdAccess found = source.find(invocation.env());
             found.etcd().checkFiles();
             StoredValues values = found.values();
-            ConsoleConfig config = config(invocation);
-            serve(
-                    invocation,
-                    config,
-                    () ->
-                            features(
-                                    Source.etcd(
-                                            found.etcd(),
-                                            values,
-                                            source.registryFlags(),
-                                            source.etcdctlFlags()),
-                                    found.etcd(),
-                                    config));
+            serve(invocation, found.etcd(), () -> source.forConsole(found, values));
         }
         return 0;
     }
@@ -111,9 +87,9 @@ public final class ConsoleCommand extends OwnCommand {
                 new StoreViews(store, config, Requests.NONE, Map.of(ChallengeView.INFO, "")));
     }
 
-    private void serve(
-            Invocation invocation, ConsoleConfig config, Supplier<List<Feature>> features) {
-        try (Console console = Console.start(config, features)) {
+    private void serve(Invocation invocation, @Nullable ClientConfig etcd, Supplier<Source> store) {
+        ConsoleConfig config = config(invocation);
+        try (Console console = Console.start(config, () -> features(store.get(), etcd, config))) {
             invocation.out().println(announcement(console, invocation));
             invocation.out().flush();
             invocation.stop().join();

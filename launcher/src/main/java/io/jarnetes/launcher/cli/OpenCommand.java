@@ -23,7 +23,6 @@ import io.jarnetes.inspect.backup.Steps;
 import io.jarnetes.inspect.open.BackupKeys;
 import io.jarnetes.inspect.open.CopiedKeys;
 import io.jarnetes.inspect.open.LocalApi;
-import io.jarnetes.os.Platform;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
@@ -63,11 +62,7 @@ public final class OpenCommand extends OwnCommand {
     private final RegistrySource source = new RegistrySource(flags);
     private final Flag<Long> revision =
             flags.revision("rev", "The revision of etcd to show; without it, the newest.");
-    private final Flag<String> prefix =
-            flags.string(
-                    "etcd-prefix",
-                    "",
-                    "The API server's --etcd-prefix; needed if etcd holds several clusters.");
+    private final Flag<String> prefix = source.prefixFlag();
 
     /**
      * What is served.
@@ -143,12 +138,7 @@ public final class OpenCommand extends OwnCommand {
                                 name,
                                 keys(backup.store()),
                                 values,
-                                () ->
-                                        Source.snapshot(
-                                                name,
-                                                backup.store(),
-                                                values,
-                                                source.registryFlags(path))));
+                                () -> source.forConsole(name, backup, values)));
             }
         }
 
@@ -167,12 +157,7 @@ public final class OpenCommand extends OwnCommand {
                                 String.join(",", found.etcd().endpoints()),
                                 copy,
                                 values,
-                                () ->
-                                        Source.etcd(
-                                                found.etcd(),
-                                                values,
-                                                source.registryFlags(),
-                                                source.etcdctlFlags())));
+                                () -> source.forConsole(found, values)));
             }
         }
 
@@ -215,8 +200,7 @@ public final class OpenCommand extends OwnCommand {
                                 + (revision.changed() ? "#/registry?rev=" + at : ""));
                 out.println("For kubectl, helm or k9s, run this in another terminal:");
                 out.print(
-                        new ShellSyntax(Platform.current().shell())
-                                .exports(Map.of("KUBECONFIG", kubeconfig.toString())));
+                        ShellSyntax.current().exports(Map.of("KUBECONFIG", kubeconfig.toString())));
                 out.flush();
                 invocation.stop().join();
             }

@@ -84,12 +84,8 @@ public final class RegistryCommand extends OwnCommand {
     private static final String REVISION = "[1-9][0-9]{0,17}";
 
     private final RegistrySource source = new RegistrySource(flags);
-    private final Flag<String> snapshot = RegistrySource.snapshotFlag(flags);
-    private final Flag<String> prefix =
-            flags.string(
-                    "etcd-prefix",
-                    "",
-                    "The API server's --etcd-prefix; needed if etcd holds several clusters.");
+    private final Flag<String> snapshot = source.snapshotFlag();
+    private final Flag<String> prefix = source.prefixFlag();
     private final Flag<String> namespace =
             flags.string("namespace", "", "The namespace of names without one.");
     private final Flag<Long> revision =

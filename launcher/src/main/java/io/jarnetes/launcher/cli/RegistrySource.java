@@ -10,6 +10,7 @@ import io.jarnetes.cluster.directory.DirectoryLock;
 import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.cluster.directory.Swap;
 import io.jarnetes.cluster.text.UserException;
+import io.jarnetes.console.Source;
 import io.jarnetes.etcd.ctl.client.ClientConfig;
 import io.jarnetes.etcd.ctl.client.Security;
 import io.jarnetes.inspect.backup.Backup;
@@ -100,7 +101,14 @@ public final class RegistrySource extends FlagGroup {
         return backup;
     }
 
-    public static Flag<String> snapshotFlag(OwnFlags flags) {
+    Flag<String> prefixFlag() {
+        return flags.string(
+                "etcd-prefix",
+                "",
+                "The API server's --etcd-prefix; needed if etcd holds several clusters.");
+    }
+
+    Flag<String> snapshotFlag() {
         return flags.string(
                 "snapshot",
                 "",
@@ -168,8 +176,18 @@ public final class RegistrySource extends FlagGroup {
         return EtcdAccess.decryptedBy(given(encryption, keys));
     }
 
+    /** What the console shows of a running etcd. */
+    Source forConsole(EtcdAccess found, StoredValues values) {
+        return Source.etcd(found.etcd(), values, registryFlags(), etcdctlFlags());
+    }
+
+    /** What the console shows of the backup that was opened at this path. */
+    Source forConsole(String path, Backup backup, StoredValues values) {
+        return Source.snapshot(path, backup.store(), values, registryFlags(Path.of(path)));
+    }
+
     /** The given flags that lead etcdctl to the same etcd, without the password. */
-    public List<String> etcdctlFlags() {
+    private List<String> etcdctlFlags() {
         List<String> words = repeated(List.of(authorities, certificate, key, skipVerify));
         if (endpoints.changed()) {
             words.addFirst("--endpoints=" + String.join(",", endpoints.get()));
@@ -181,7 +199,7 @@ public final class RegistrySource extends FlagGroup {
     }
 
     /** The same for {@code jarnetes registry}. */
-    public List<String> registryFlags() {
+    private List<String> registryFlags() {
         List<String> words = etcdctlFlags();
         words.addAll(repeated(List.of(dataDir, encryption)));
         return words;
@@ -190,7 +208,7 @@ public final class RegistrySource extends FlagGroup {
     /**
      * The flags that lead {@code jarnetes registry} to a backup; none for a pipe, which is used up.
      */
-    public List<String> registryFlags(Path backup) {
+    private List<String> registryFlags(Path backup) {
         if (!Files.isRegularFile(backup) && !Files.isDirectory(backup)) {
             return List.of();
         }
