@@ -8,7 +8,6 @@ import io.jarnetes.os.UserShell;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 
 /** {@code jarnetes launchers}. */
@@ -27,7 +26,7 @@ public final class LaunchersCommand extends OwnCommand {
     }
 
     @Override
-    protected int run(Invocation invocation, List<String> words) throws NoSuchAlgorithmException {
+    protected int run(Invocation invocation, List<String> words) {
         if (words.size() != 1 || words.getFirst().isEmpty()) {
             throw new UserException("`launchers` needs one folder: `jarnetes launchers DIR`");
         }

@@ -1,13 +1,9 @@
 package io.jarnetes.launcher.cli;
 
 import io.jarnetes.base.Invocation;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import io.jarnetes.base.ResourceLines;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /** {@code jarnetes version}. */
 public final class VersionCommand extends OwnCommand {
@@ -38,13 +34,9 @@ public final class VersionCommand extends OwnCommand {
      * new commit alone doesn't make Docker compile and train again.
      */
     private static String commit(Map<String, String> env) {
-        try (InputStream in =
-                Objects.requireNonNull(VersionCommand.class.getResourceAsStream("commit.txt"))) {
-            String built = new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
-            return built.equals(UNKNOWN) ? env.getOrDefault("JARNETES_COMMIT", UNKNOWN) : built;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        String built =
+                String.join("\n", ResourceLines.of(VersionCommand.class, "commit.txt")).strip();
+        return built.equals(UNKNOWN) ? env.getOrDefault("JARNETES_COMMIT", UNKNOWN) : built;
     }
 
     static String number() {

@@ -6,6 +6,7 @@ import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.os.Folders;
 import io.jarnetes.os.Platform;
 import io.jarnetes.os.UserShell;
+import io.jarnetes.text.Digests;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,8 +14,6 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
@@ -37,7 +36,7 @@ public record Installation(Path home) {
 
     /** Copies a jar into a folder, writes launchers for this Java, and says so. */
     public static Installation create(Path jar, Path dir, UserShell shell, PrintStream out)
-            throws IOException, NoSuchAlgorithmException {
+            throws IOException {
         if (dir.toString().contains(File.pathSeparator)) {
             throw new UserException(
                     "%s has a \"%s\", which neither Java nor the PATH allows: choose another folder"
@@ -47,7 +46,7 @@ public record Installation(Path home) {
             refuseForeign(Scripts.file(dir, program, shell));
         }
         byte[] bytes = Files.readAllBytes(jar);
-        byte[] digest = MessageDigest.getInstance("SHA-256").digest(bytes);
+        byte[] digest = Digests.sha256().digest(bytes);
         Path home = dir.resolve(LIB, HexFormat.of().formatHex(digest, 0, DIGEST_BYTES));
         Files.createDirectories(home);
         Installation installation = new Installation(home);

@@ -74,15 +74,13 @@ final class UpRehearsal {
             Matcher endpoint = ENDPOINT.matcher(Files.readString(DataDirectory.envFile(dir)));
             if (endpoint.find()) {
                 PkiDirectory pki = DataDirectory.pki(dir);
-                try (ApiClient api =
-                        ApiClient.connect(KubeConfig.load(pki.kubeconfig("admin")), NAME)) {
+                KubeConfig admin = KubeConfig.load(pki.kubeconfig("admin"));
+                try (ApiClient api = ApiClient.connect(admin, NAME)) {
                     firstTest(api, pki, endpoint.group());
                     new OperatorRehearsal(api, dir.resolve("pki")).play();
                     heartbeats(api);
                 }
-                foreignClient(
-                        KubeConfig.load(pki.kubeconfig("admin")).server(),
-                        dir.resolve("pki/ca.crt"));
+                foreignClient(admin.server(), dir.resolve("pki/ca.crt"));
                 PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
                 status(dir, nowhere);
                 String certificates = dir.resolve("pki/etcd").toString();
