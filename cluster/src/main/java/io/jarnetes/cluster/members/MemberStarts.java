@@ -311,7 +311,7 @@ public final class MemberStarts implements Switches.NewMembers, AutoCloseable {
         } else if (args.contains(CommandLines.EXISTING_CLUSTER)) {
             args.add(CommandLines.NEW_CLUSTER);
         }
-        return new Line(line.component(), line.program(), args, line.env());
+        return line.with(args);
     }
 
     private void report(String name, Path folder, RaftCluster cluster, long index) {

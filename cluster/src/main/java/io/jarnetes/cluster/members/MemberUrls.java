@@ -73,23 +73,18 @@ record MemberUrls(CommandLines lines) {
                         ? lines.slot(name).map(MemberSlot::peerPort).stream().toList()
                         : peerPortsOf(name);
         return lines.peerUrl(
-                Ports.firstFree(
-                        ClusterSpec.LOOPBACK,
-                        wanted,
-                        port -> lines.ports().has(port) || isPeerPort(port, others)));
+                Ports.firstFree(ClusterSpec.LOOPBACK, wanted, port -> isTaken(port, others)));
     }
 
     int freeClientPort(String name, List<Integer> wanted, List<Member> all) {
         int before = lines.slot(name).map(MemberSlot::clientPort).orElse(0);
         List<Integer> ports = new ArrayList<>(wanted);
         ports.addAll(Ports.clientPortsFor(lines.spec(), MemberSlot.numberOf(name), before));
-        return Ports.firstFree(
-                lines.spec().bindAddress(),
-                ports,
-                port -> lines.ports().has(port) || isPeerPort(port, all));
+        return Ports.firstFree(lines.spec().bindAddress(), ports, port -> isTaken(port, all));
     }
 
-    private boolean isPeerPort(int port, List<Member> members) {
-        return members.stream().anyMatch(member -> peerPort(member) == port);
+    private boolean isTaken(int port, List<Member> members) {
+        return lines.ports().has(port)
+                || members.stream().anyMatch(member -> peerPort(member) == port);
     }
 }

@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Matches etcd's members with the slots of {@link CommandLines}, and decides who may start. */
@@ -119,10 +120,7 @@ final class Membership {
     }
 
     private void markRemoved(MemberSlot gone) {
-        store(
-                lines.ports().members().stream()
-                        .map(slot -> slot.equals(gone) ? slot.removed() : slot)
-                        .toList());
+        changeSlots(slot -> slot.equals(gone) ? slot.removed() : slot);
         notices.accept("finished the removal of " + gone.name() + ", which was interrupted");
     }
 
@@ -136,10 +134,7 @@ final class Membership {
      */
     private void keepOnly(String name) {
         if (lines.members().size() > 1) {
-            store(
-                    lines.ports().members().stream()
-                            .map(slot -> slot.name().equals(name) ? slot : slot.removed())
-                            .toList());
+            changeSlots(slot -> slot.name().equals(name) ? slot : slot.removed());
             notices.accept(
                     name
                             + " starts as a cluster of one, so the others are no longer members; their folders stay as they are");
@@ -160,10 +155,7 @@ final class Membership {
             return;
         }
         list.members().forEach(member -> idsInOrder.add(member.id()));
-        store(
-                lines.ports().members().stream()
-                        .map(slot -> slot.isMember() ? match(slot) : slot)
-                        .toList());
+        changeSlots(slot -> slot.isMember() ? match(slot) : slot);
         recordUnstarted(adviceForUnstarted());
     }
 
@@ -204,6 +196,10 @@ final class Membership {
             notices.accept("%s keeps its port: %s; %s".formatted(slot.name(), problem.get(), cure));
         }
         return problem.isPresent() ? slot.peerPort() : port;
+    }
+
+    private void changeSlots(UnaryOperator<MemberSlot> change) {
+        store(lines.ports().members().stream().map(change).toList());
     }
 
     private void store(List<MemberSlot> slots) {
@@ -284,10 +280,9 @@ final class Membership {
         Member member =
                 freeNames
                         .memberFor(name, unstarted())
-                        .orElseThrow(() ->
-                                refusal(MemberFolders.clearing(dir, advice().notAdded(name))));
+                        .orElseThrow(() -> cannotJoin(advice().notAdded(name)));
         if (MemberData.hasFiles(folder) || advice().obstacle(name, member).isPresent()) {
-            throw refusal(MemberFolders.clearing(dir, advice().unstarted(name, member)));
+            throw cannotJoin(advice().unstarted(name, member));
         }
         assign(name, member);
     }
@@ -356,8 +351,7 @@ final class Membership {
         MemberSlot slot =
                 lines.slot(name)
                         .filter(MemberSlot::isMember)
-                        .orElseThrow(() ->
-                                refusal(MemberFolders.clearing(dir, advice().notAdded(name))));
+                        .orElseThrow(() -> cannotJoin(advice().notAdded(name)));
         if (othersRun && survivor().filter(each -> each.forces(name)).isPresent()) {
             throw new UserException(name + " can't force a new cluster while other members run");
         }
@@ -454,8 +448,8 @@ final class Membership {
                 new Cures(dir, Files::exists));
     }
 
-    private UserException refusal(MemberAdvice advice) {
-        return refusal(Failure.Kind.CANNOT_JOIN, advice);
+    private UserException cannotJoin(MemberAdvice advice) {
+        return refusal(Failure.Kind.CANNOT_JOIN, MemberFolders.clearing(dir, advice));
     }
 
     private UserException refusal(Failure.Kind kind, MemberAdvice advice) {

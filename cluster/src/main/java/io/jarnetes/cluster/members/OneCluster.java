@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -186,15 +187,11 @@ public final class OneCluster {
                         .anyMatch(each ->
                                 each.name().equals(data.name()) && own.contains(each.peerUrl()));
         if (!found || data.list().members().size() != ours.size()) {
-            throw refusal(
-                    "%s was restored with other peer URLs than %s"
-                            .formatted(
-                                    data.name(),
-                                    String.join(
-                                            ",",
-                                            ours.stream()
-                                                    .map(CommandLines.Member::peerUrl)
-                                                    .toList())));
+            String urls =
+                    ours.stream()
+                            .map(CommandLines.Member::peerUrl)
+                            .collect(Collectors.joining(","));
+            throw refusal(data.name() + " was restored with other peer URLs than " + urls);
         }
     }
 
