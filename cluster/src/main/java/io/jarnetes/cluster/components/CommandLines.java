@@ -177,10 +177,13 @@ public final class CommandLines {
         return new Line(slot.name(), "etcd", extra("etcd").over(etcd(slot)));
     }
 
+    List<Line> memberLines() {
+        return ports.members().stream().filter(MemberSlot::isMember).map(this::line).toList();
+    }
+
     /** All components, ordered so that each comes after those that it depends on. */
     public List<Line> all() {
-        List<Line> lines = new ArrayList<>();
-        ports.members().stream().filter(MemberSlot::isMember).map(this::line).forEach(lines::add);
+        List<Line> lines = new ArrayList<>(memberLines());
         Map<String, String> others =
                 Map.of(
                         ComponentPorts.CONTROLLER_MANAGER_VARIABLE,
@@ -191,7 +194,7 @@ public final class CommandLines {
         if (options.components().apiOnly()) {
             return lines;
         }
-        ControllerLines controllers = new ControllerLines(options, ports, pki, identity);
+        ControllerLines controllers = new ControllerLines(this);
         lines.add(
                 new Line(
                         "kube-controller-manager",
@@ -271,7 +274,7 @@ public final class CommandLines {
                 .collect(Collectors.joining(","));
     }
 
-    private String file(String name) {
+    String file(String name) {
         return pki.resolve(name).toString();
     }
 

@@ -34,10 +34,10 @@ public record EtcdAccess(ClientConfig etcd, @Nullable Path encryption) {
     public static EtcdAccess of(Path dir, Duration timeout) {
         Remembered remembered = Remembered.read(dir);
         CommandLines lines = CommandLines.ofLastStart(dir);
-        Path pki = remembered.insecureEtcd() ? null : lines.pki();
+        Path pki = lines.pki();
         Duration limit = timeout.isZero() ? Load.stretch(LOCAL_ANSWER_LIMIT) : timeout;
         Security security =
-                pki == null
+                remembered.insecureEtcd()
                         ? null
                         : security(pki, pki.resolve(CLIENT + ".crt"), pki.resolve(CLIENT + ".key"));
         return new EtcdAccess(

@@ -33,7 +33,7 @@ public final class RestartPolicy {
         if (file.isEmpty()) {
             return !keysDamaged.getAsBoolean();
         }
-        return !Path.of(file).toAbsolutePath().startsWith(options.dataDir().toAbsolutePath())
+        return !Path.of(file).toAbsolutePath().startsWith(options.dataDir())
                 || options.components().args(program).stream()
                         .anyMatch(arg -> arg.endsWith("=" + file));
     }

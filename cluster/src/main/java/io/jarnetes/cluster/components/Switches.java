@@ -200,10 +200,7 @@ public final class Switches {
 
     private void restartExcept(List<String> stopped, Runnable work) {
         stoppedNodes.retainAll(stopped);
-        lines.ports().members().stream()
-                .filter(MemberSlot::isMember)
-                .map(lines::line)
-                .forEach(components::add);
+        lines.memberLines().forEach(components::add);
         components.restart(
                 lines.all().stream()
                         .map(CommandLines.Line::component)
