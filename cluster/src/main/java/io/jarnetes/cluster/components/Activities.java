@@ -22,8 +22,10 @@ import java.util.stream.Stream;
 /**
  * The informers, queues and tasks of the controllers, scheduler and nodes in this process. They say
  * exactly when they are done, which no time of silence in etcd does.
+ *
+ * @param limit of each wait, after which it fails with a {@link UserException}
  */
-public final class Activities {
+public record Activities(List<Program> running, Duration limit) {
 
     private static final Duration POLL = Duration.ofNanos(500_000);
 
@@ -31,17 +33,6 @@ public final class Activities {
     private static final int POLLS_PER_ANNOUNCEMENT = 100;
 
     private static final Duration PAUSE_ATTEMPT = Duration.ofSeconds(1);
-
-    private final List<Program> running;
-    private final Duration limit;
-
-    /**
-     * @param limit of each wait, after which it fails with a {@link UserException}
-     */
-    public Activities(List<Program> running, Duration limit) {
-        this.running = running;
-        this.limit = limit;
-    }
 
     /** Resumes the queues when it is closed. */
     public record Pause(List<Activity> paused) implements AutoCloseable {

@@ -5,21 +5,12 @@ import io.jarnetes.cluster.members.MemberStarts;
 import io.jarnetes.cluster.text.UserException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * Starts added members of etcd from their manifests. A kubelet would restart such a Pod until it
  * can join, so the manifest, {@code member add} and the empty folder may come in any order.
  */
-final class Joins {
-
-    private final MemberStarts starts;
-    private final Problems problems;
-
-    Joins(MemberStarts starts, Consumer<String> notices) {
-        this.starts = starts;
-        this.problems = new Problems(notices);
-    }
+record Joins(MemberStarts starts, Problems problems) {
 
     /** Reports each obstacle once. Only the thread that polls the manifests calls this. */
     void offer(List<Manifest> manifests) {

@@ -125,7 +125,7 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
         this.time = time;
         this.notices = notices;
         this.starts = starts;
-        this.joins = new Joins(starts, this::notice);
+        this.joins = new Joins(starts, new Problems(this::notice));
         this.warnings = new Problems(notices);
     }
 
