@@ -1,7 +1,11 @@
 package io.jarnetes.apiserver.server;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.apiserver.server.webhook.LoopbackServer;
+import io.jarnetes.kubemodel.Json;
+import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.JavaCommand;
 import java.io.OutputStream;
@@ -9,6 +13,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -26,11 +31,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Clients that send too much, or don't read, against a server with a heap of 256 MiB. Each test
- * leaves its connections open while another client has to be served.
+ * Clients and webhooks that send too much, or don't read, against a server with a heap of 256 MiB.
+ * Each test leaves its connections open while another client has to be served.
  */
 @Timeout(300)
 @Tag("slow")
@@ -245,5 +251,122 @@ class SmallHeapTest {
             RawClients.offer(socket, RawClients.request(2 * i + 1, "/api/v1/pods?watch=1", 16_000));
         }
         assertThat(RawClients.awaitResponses(socket, 900)).isFalse();
+    }
+
+    private static void create(ServedClient client, String path, String json) throws Exception {
+        assertThat(client.call("POST", path, ADMIN, json.replace('\'', '"')).status())
+                .isEqualTo(201);
+    }
+
+    /** A webhook's answer to a review. */
+    private static String patching(String review, String value) {
+        String patch = "[{\"op\":\"add\",\"path\":\"/extra\",\"value\":" + value + "}]";
+        return Json.of(
+                        "apiVersion",
+                        "admission.k8s.io/v1",
+                        "kind",
+                        "AdmissionReview",
+                        "response",
+                        Json.of(
+                                "uid",
+                                Trees.text(Json.parse(review), "request", "uid"),
+                                "allowed",
+                                true,
+                                "patchType",
+                                "JSONPatch",
+                                "patch",
+                                patch.getBytes(UTF_8)))
+                .toString();
+    }
+
+    /**
+     * The first answers are beyond the limits. The last ones are just below, and fill the heap only
+     * together.
+     */
+    @ParameterizedTest
+    @CsvSource({
+        "patch, 1500000, 500",
+        "json, 5000000, 500",
+        "yaml, 5000000, 500",
+        "patch, 55000, 201",
+        "text, 16000000, 500"
+    })
+    void manyLargeAnswersOfAWebhook(String form, int count, int status) throws Exception {
+        String values = form.equals("text") ? "x".repeat(count) : "[" + "{},".repeat(count) + "{}]";
+        String name = form + count;
+        try (LoopbackServer hook =
+                        new LoopbackServer(question ->
+                                new LoopbackServer.Answer(
+                                        200,
+                                        switch (form) {
+                                            case "patch" -> patching(question.body(), values);
+                                            case "yaml" -> "extra: " + values;
+                                            case "json" -> "{\"extra\":" + values + "}";
+                                            default -> "{\"kind\":\"" + values + "\"}";
+                                        }));
+                ServedClient client = new ServedClient(url);
+                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            create(
+                    client,
+                    "/apis/admissionregistration.k8s.io/v1/mutatingwebhookconfigurations",
+                    """
+                    {'metadata':{'name':'%s'},'webhooks':[{'name':'a.example.com','sideEffects':'None',
+                    'admissionReviewVersions':['v1'],'timeoutSeconds':30,'clientConfig':{'url':'%s','caBundle':'%s'},
+                    'objectSelector':{'matchLabels':{'hook':'%1$s'}},
+                    'rules':[{'apiGroups':[''],'apiVersions':['v1'],'operations':['CREATE'],'resources':['secrets']}]}]}
+                    """
+                            .formatted(
+                                    name,
+                                    hook.url(),
+                                    Base64.getEncoder()
+                                            .encodeToString(hook.certificate().getBytes(UTF_8))));
+            String secret =
+                    "{\"metadata\":{\"name\":\"a\",\"labels\":{\"hook\":\"" + name + "\"}}}";
+            Callable<Integer> write =
+                    () ->
+                            client.call(
+                                            "POST",
+                                            "/api/v1/namespaces/default/secrets?dryRun=All",
+                                            ADMIN,
+                                            secret)
+                                    .status();
+            Eventually.until(
+                    "a call of the webhook",
+                    () -> write.call() == status && !hook.asked().isEmpty());
+            assertThat(threads.invokeAll(Collections.nCopies(12, write)))
+                    .map(each -> each.get())
+                    .isSubsetOf(status, 429, 500);
+        }
+    }
+
+    @Test
+    void anAggregatedApiWithTooManyValues() throws Exception {
+        String list = "{\"resources\":[],\"extra\":[" + "{},".repeat(5_400_000) + "{}]}";
+        String services = "/apis/apiregistration.k8s.io/v1/apiservices";
+        try (LoopbackServer api = new LoopbackServer(_ -> new LoopbackServer.Answer(200, list));
+                ServedClient client = new ServedClient(url)) {
+            create(
+                    client,
+                    "/api/v1/namespaces/default/services",
+                    "{'metadata':{'name':'odd'},'spec':{'type':'ExternalName','externalName':'localhost'}}");
+            create(
+                    client,
+                    services,
+                    """
+                    {'metadata':{'name':'v1.odd.example.com'},'spec':{'group':'odd.example.com','version':'v1',
+                    'groupPriorityMinimum':100,'versionPriority':100,'insecureSkipTLSVerify':true,
+                    'service':{'namespace':'default','name':'odd','port':%d}}}
+                    """
+                            .formatted(URI.create(api.url()).getPort()));
+            String path = services + "/v1.odd.example.com";
+            Eventually.until(
+                    "the refusal",
+                    () ->
+                            !server.isAlive()
+                                    || client.call("GET", path, ADMIN, "")
+                                            .body()
+                                            .contains("the server's heap allows"));
+            client.call("DELETE", path, ADMIN, "");
+        }
     }
 }

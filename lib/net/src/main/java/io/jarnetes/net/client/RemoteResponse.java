@@ -1,9 +1,11 @@
 package io.jarnetes.net.client;
 
+import java.io.ByteArrayInputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.SequenceInputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPInputStream;
@@ -64,9 +66,20 @@ public final class RemoteResponse implements AutoCloseable {
      * @throws IOException when reading fails, or when the body is longer
      */
     public byte[] read(int maxBytes) throws IOException {
+        return read(BodyLimit.of(maxBytes));
+    }
+
+    byte[] read(BodyLimit size) throws IOException {
+        int maxBytes = size.maxBytes();
         boolean gzip = !body.finished() && header("Content-Encoding").equalsIgnoreCase("gzip");
         try (InputStream plain = gzip ? new GZIPInputStream(body) : body) {
-            byte[] bytes = plain.readNBytes(maxBytes + 1);
+            byte[] bytes = plain.readNBytes(size.smallBytes() + 1);
+            if (bytes.length > size.smallBytes() && bytes.length <= maxBytes) {
+                size.whenLarge().run();
+                bytes =
+                        new SequenceInputStream(new ByteArrayInputStream(bytes), plain)
+                                .readNBytes(maxBytes + 1);
+            }
             if (bytes.length > maxBytes) {
                 throw new IOException("the response is longer than " + maxBytes + " bytes");
             }

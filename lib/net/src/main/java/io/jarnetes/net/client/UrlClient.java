@@ -93,10 +93,13 @@ public final class UrlClient implements AutoCloseable {
             throws IOException {
         Hop first = new Hop(method, url, List.copyOf(headers.entrySet()), body, true);
         return fetch(
-                first, method.equals("GET") ? Purpose.QUESTION : Purpose.WRITE, MAX_BYTES, time);
+                first,
+                method.equals("GET") ? Purpose.QUESTION : Purpose.WRITE,
+                BodyLimit.of(MAX_BYTES),
+                time);
     }
 
-    WholeResponse fetch(Hop first, Purpose purpose, int maxBytes, Duration time)
+    WholeResponse fetch(Hop first, Purpose purpose, BodyLimit size, Duration time)
             throws IOException {
         long endNanos = System.nanoTime() + time.toNanos();
         Hop hop = first;
@@ -107,7 +110,7 @@ public final class UrlClient implements AutoCloseable {
                 int status = response.status();
                 location = response.header("Location");
                 if (!Hop.isRedirect(status, location)) {
-                    return new WholeResponse(response, maxBytes);
+                    return new WholeResponse(response, size);
                 }
                 boolean asGet =
                         purpose == Purpose.WRITE ? status == SEE_OTHER : status <= SEE_OTHER;

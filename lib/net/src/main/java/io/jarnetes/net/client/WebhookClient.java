@@ -70,7 +70,7 @@ public final class WebhookClient implements AutoCloseable {
      *     if the server has ended the connection
      */
     public WholeResponse post(
-            URI url, Map<String, String> headers, byte[] json, int maxBytes, Duration time)
+            URI url, Map<String, String> headers, byte[] json, BodyLimit size, Duration time)
             throws IOException {
         long startNanos = System.nanoTime();
         long endNanos = startNanos + time.toNanos();
@@ -81,7 +81,7 @@ public final class WebhookClient implements AutoCloseable {
                         http.fetch(
                                 new Hop("POST", url, headers(url, headers), json, true),
                                 UrlClient.Purpose.QUESTION,
-                                maxBytes,
+                                size,
                                 TimeLimit.until(endNanos));
                 status = response.status();
                 credentials.answered(status);

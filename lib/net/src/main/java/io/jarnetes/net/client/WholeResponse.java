@@ -16,9 +16,13 @@ public final class WholeResponse {
      * @throws IOException when reading fails, or when the body is longer than {@code maxBytes}
      */
     public WholeResponse(RemoteResponse response, int maxBytes) throws IOException {
+        this(response, BodyLimit.of(maxBytes));
+    }
+
+    WholeResponse(RemoteResponse response, BodyLimit size) throws IOException {
         this.status = response.status();
         this.headers = response.headers();
-        this.body = response.read(maxBytes);
+        this.body = response.read(size);
     }
 
     public int status() {

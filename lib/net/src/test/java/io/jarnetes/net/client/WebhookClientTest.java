@@ -96,7 +96,8 @@ class WebhookClientTest {
                                         tls),
                         new RestClientMetrics(metrics, "h"),
                         pauses::add)) {
-            return client.post(url, Map.of(), "{}".getBytes(UTF_8), 100, LIMIT).status();
+            return client.post(url, Map.of(), "{}".getBytes(UTF_8), BodyLimit.of(100), LIMIT)
+                    .status();
         }
     }
 

@@ -8,6 +8,7 @@ import io.jarnetes.apiserver.server.reviews.SimulatedServerException;
 import io.jarnetes.net.proxy.ReverseProxy;
 import io.jarnetes.net.server.ResponseWriter;
 import io.jarnetes.net.server.WebRequest;
+import io.jarnetes.text.Excerpt;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,6 +57,6 @@ final class AggregatedRequests {
     }
 
     private static void refuse(ApiResponse response, String why) {
-        response.sendText(503, ResponseWriter.PLAIN_TEXT, why + "\n");
+        response.sendText(503, ResponseWriter.PLAIN_TEXT, Excerpt.of(why) + "\n");
     }
 }

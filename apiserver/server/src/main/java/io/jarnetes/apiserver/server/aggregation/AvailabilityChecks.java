@@ -10,11 +10,13 @@ import io.jarnetes.apiserver.server.registry.AdmissionHook;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.reviews.SimulatedServerException;
+import io.jarnetes.apiserver.server.webhook.AnswerLimits;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.client.RemoteRequest;
 import io.jarnetes.net.client.RemoteResponse;
+import io.jarnetes.text.Excerpt;
 import io.jarnetes.text.GoQuote;
 import java.io.IOException;
 import java.time.Duration;
@@ -48,6 +50,7 @@ final class AvailabilityChecks implements AutoCloseable {
     private static final long WELL_MILLIS = 10_000;
     private static final long AWAY_MILLIS = 1_000;
     private static final int MAX_BYTES = 16 << 20;
+    private static final int MAX_URL_CHARACTERS = 2048;
     private static final UserInfo AGGREGATOR =
             new UserInfo("system:kube-aggregator", List.of(UserInfo.GROUP_MASTERS));
 
@@ -86,7 +89,7 @@ final class AvailabilityChecks implements AutoCloseable {
     private record Finding(String status, String reason, String message) {
 
         static Finding bad(String reason, String message) {
-            return new Finding("False", reason, message);
+            return new Finding("False", reason, Excerpt.of(message));
         }
     }
 
@@ -242,7 +245,9 @@ final class AvailabilityChecks implements AutoCloseable {
                                 + answer.status());
             }
             resources.put(
-                    api.version(), RemoteResources.read(api.version(), answer.read(MAX_BYTES)));
+                    api.version(),
+                    RemoteResources.read(
+                            api.version(), AnswerLimits.checked(answer.read(MAX_BYTES))));
             openApi(api);
             return PASSED;
         } catch (IOException e) {
@@ -276,7 +281,7 @@ final class AvailabilityChecks implements AutoCloseable {
         String url = "";
         try (RemoteResponse answer = get(api, "/openapi/v3")) {
             if (answer.status() == 200) {
-                JsonNode index = MAPPER.readTree(answer.read(MAX_BYTES));
+                JsonNode index = MAPPER.readTree(AnswerLimits.checked(answer.read(MAX_BYTES)));
                 url = Trees.text(index, "paths", path, "serverRelativeURL");
             }
         } catch (IOException | JacksonException e) {
@@ -287,7 +292,7 @@ final class AvailabilityChecks implements AutoCloseable {
                     "err",
                     e.getMessage());
         }
-        if (url.isEmpty()) {
+        if (url.isEmpty() || url.length() > MAX_URL_CHARACTERS) {
             documents.remove(path);
         } else {
             documents.put(path, url);

@@ -7,7 +7,10 @@ import io.jarnetes.apiserver.schema.Subresource;
 import io.jarnetes.kubemodel.Trees;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -16,6 +19,12 @@ import tools.jackson.databind.json.JsonMapper;
 public final class RemoteResources {
 
     private static final JsonMapper MAPPER = JsonMapper.builder().build();
+
+    /** Each is in the discovery that all clients read. */
+    private static final int MAX_ENTRIES = 10_000;
+
+    /** The garbage collector keeps a watch open for each. */
+    private static final int MAX_WATCHED = 500;
 
     private RemoteResources() {}
 
@@ -26,24 +35,55 @@ public final class RemoteResources {
         } catch (JacksonException e) {
             throw new IOException("the list of resources is not JSON", e);
         }
-        List<ResourceDefinition> resources = new ArrayList<>();
+        Map<String, JsonNode> resources = new LinkedHashMap<>();
+        Map<String, List<JsonNode>> below = new HashMap<>();
         for (JsonNode entry : entries) {
             String name = Trees.text(entry, "name");
-            if (!name.contains("/")) {
-                resources.add(resource(version, name, entry, entries));
+            int slash = name.indexOf('/');
+            if (slash < 0) {
+                resources.putIfAbsent(name, entry);
+            } else {
+                below.computeIfAbsent(name.substring(0, slash), _ -> new ArrayList<>()).add(entry);
             }
         }
-        return List.copyOf(resources);
+        // Adapters for custom metrics list thousands of subresources without their resource.
+        below.keySet().retainAll(resources.keySet());
+        limit(
+                "resources and subresources",
+                resources.size() + below.values().stream().mapToLong(List::size).sum(),
+                MAX_ENTRIES);
+        limit(
+                "resources that can be watched",
+                resources.values().stream()
+                        .filter(entry -> Trees.texts(entry, "verbs").contains("watch"))
+                        .count(),
+                MAX_WATCHED);
+        return resources.entrySet().stream()
+                .map(each ->
+                        resource(
+                                version,
+                                each.getKey(),
+                                each.getValue(),
+                                below.getOrDefault(each.getKey(), List.of())))
+                .toList();
     }
 
+    private static void limit(String what, long count, int max) throws IOException {
+        if (count > max) {
+            throw new IOException(
+                    "the server lists %d %s, and at most %d are allowed"
+                            .formatted(count, what, max));
+        }
+    }
+
+    /**
+     * @param below the entries of its subresources
+     */
     public static ResourceDefinition resource(
-            GroupVersion version, String name, JsonNode entry, List<JsonNode> all) {
+            GroupVersion version, String name, JsonNode entry, List<JsonNode> below) {
         GroupVersionKind kind = version.kind(Trees.text(entry, "kind"));
         List<Subresource> subresources =
-                all.stream()
-                        .filter(each -> Trees.text(each, "name").startsWith(name + "/"))
-                        .map(each -> subresource(version, name, each))
-                        .toList();
+                below.stream().map(each -> subresource(version, name, each)).toList();
         return new ResourceDefinition(
                 version.group(),
                 version.version(),

@@ -9,6 +9,7 @@ import io.jarnetes.apiserver.server.trace.RequestListener;
 import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.GoJson;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.Excerpt;
 import io.jarnetes.text.GoQuote;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -122,7 +123,8 @@ record ConversionHook(JsonNode configuration, HookClients clients) {
     private static ObjectNode checked(
             ObjectNode original, JsonNode answer, GroupVersionKind to, String about) {
         if (!(answer instanceof ObjectNode object) || Trees.text(object, "kind").isEmpty()) {
-            throw ApiException.unclassified("Object 'Kind' is missing in '" + answer + "'");
+            throw ApiException.unclassified(
+                    "Object 'Kind' is missing in '" + Excerpt.of(answer.toString()) + "'");
         }
         ConvertedObject converted = new ConvertedObject(original, object);
         refuse(about + " returned invalid object at index 0: ", converted.wrongType(to));
@@ -133,7 +135,7 @@ record ConversionHook(JsonNode configuration, HookClients clients) {
 
     private static void refuse(String sentence, String why) {
         if (!why.isEmpty()) {
-            throw ApiException.unclassified(sentence + why);
+            throw ApiException.unclassified(sentence + Excerpt.of(why));
         }
     }
 }

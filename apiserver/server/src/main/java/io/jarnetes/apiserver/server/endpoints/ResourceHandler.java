@@ -28,6 +28,7 @@ import io.jarnetes.apiserver.server.registry.builtin.BuiltInRegistry;
 import io.jarnetes.apiserver.server.registry.managedfields.ServerSideApply;
 import io.jarnetes.apiserver.server.storage.ListForms;
 import io.jarnetes.apiserver.server.storage.codec.VersionConverter;
+import io.jarnetes.apiserver.server.webhook.LargeAnswers;
 import jakarta.inject.Inject;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -147,9 +148,9 @@ public final class ResourceHandler implements ApiHandler {
             case LIST -> served.run(() -> ReadVerbs.list(call.get()));
             // A watch ends when its definition changes, and shouldn't keep all others in memory.
             case WATCH -> reads.watch(call.get());
-            case CREATE -> served.run(() -> writes.create(call.get()));
-            case UPDATE -> served.run(() -> writes.update(call.get()));
-            case PATCH -> served.run(() -> writes.patch(call.get()));
+            case CREATE -> write(served, () -> writes.create(call.get()));
+            case UPDATE -> write(served, () -> writes.update(call.get()));
+            case PATCH -> write(served, () -> writes.patch(call.get()));
             case DELETE, DELETE_COLLECTION -> served.run(() -> deletes.handle(route, call.get()));
             case LOG, STREAM, PROXY -> {
                 if (connects == null) {
@@ -161,6 +162,10 @@ public final class ResourceHandler implements ApiHandler {
                 connects.handle(route, definition, request, response, warnings);
             }
         }
+    }
+
+    private static void write(ServedResources.Snapshot served, Runnable verb) {
+        LargeAnswers.keptDuring(() -> served.run(verb));
     }
 
     private ResourceCall call(

@@ -7,17 +7,21 @@ import io.jarnetes.apiserver.schema.codec.RawTree;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.server.reviews.Redirects.Redirect;
 import io.jarnetes.apiserver.server.trace.RequestListener;
+import io.jarnetes.apiserver.server.webhook.AnswerLimits;
+import io.jarnetes.apiserver.server.webhook.LargeAnswers;
 import io.jarnetes.apiserver.server.webhook.ServerErrors;
 import io.jarnetes.base.metrics.RestClientMetrics;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.Urls;
+import io.jarnetes.net.client.BodyLimit;
 import io.jarnetes.net.client.WebhookClient;
 import io.jarnetes.net.client.WholeResponse;
 import io.jarnetes.text.GoQuote;
+import io.jarnetes.text.JsonScanner;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.Collection;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -27,11 +31,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** Calls one webhook. */
 public final class HookClient {
 
-    /**
-     * The limit of a response. It is large, because a conversion may return a whole list of large
-     * objects.
-     */
-    private static final int MAX_ANSWER_BYTES = 256 << 20;
+    private static final long MAX_ANSWER_BYTES =
+            Math.clamp(Runtime.getRuntime().maxMemory() / 16, 16 << 20, 256 << 20);
 
     /** A response may have this much, and four times the size of the request. */
     private static final int BASE_ANSWER_BYTES = 16 << 20;
@@ -43,6 +44,7 @@ public final class HookClient {
             Map.of("User-Agent", "kube-apiserver-admission");
 
     private final WebhookClient server;
+    private final LargeAnswers largeAnswers;
     private final URI url;
     private final TreeCodec codec;
     private final RestClientMetrics metrics;
@@ -50,11 +52,13 @@ public final class HookClient {
 
     HookClient(
             WebhookClient server,
+            LargeAnswers largeAnswers,
             URI url,
             TreeCodec codec,
             RestClientMetrics metrics,
             @Nullable Redirect redirect) {
         this.server = server;
+        this.largeAnswers = largeAnswers;
         this.url = url;
         this.codec = codec;
         this.metrics = metrics;
@@ -73,8 +77,21 @@ public final class HookClient {
             throws HookException {
         URI target = URI.create(url + "?timeout=" + time.toSeconds() + "s");
         int maxBytes = (int) Math.min(MAX_ANSWER_BYTES, BASE_ANSWER_BYTES + 4L * review.length);
+        try (AnswerLimits limits = new AnswerLimits(largeAnswers, review, time)) {
+            WholeResponse answer = post(target, review, limits.bytes(maxBytes), time);
+            limits.checkAnswer(answer.body());
+            ObjectNode result = read(answer, kind);
+            limits.checkPatch(Base64.getDecoder().decode(Trees.text(result, "response", "patch")));
+            return result;
+        } catch (IOException e) {
+            throw new HookException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private WholeResponse post(URI target, byte[] review, BodyLimit size, Duration time)
+            throws HookException {
         try {
-            return read(server.post(target, HEADERS, review, maxBytes, time), kind);
+            return server.post(target, HEADERS, review, size, time);
         } catch (IOException e) {
             throw new HookException(failure(e), e);
         }
@@ -111,8 +128,7 @@ public final class HookClient {
         JsonNode sent;
         try {
             // Like upstream, read everything that doesn't begin like JSON as YAML.
-            boolean json = new String(body, StandardCharsets.UTF_8).stripLeading().startsWith("{");
-            MediaType type = json ? MediaType.JSON : MediaType.YAML;
+            MediaType type = beginsLikeJson(body) ? MediaType.JSON : MediaType.YAML;
             review = codec.decode(body, type, kind).object();
             sent = RawTree.read(body, type).tree();
         } catch (DecodeException e) {
@@ -133,6 +149,11 @@ public final class HookClient {
                 NO_KIND.formatted(GoQuote.of(found.kind()), GoQuote.of(found.apiVersion())));
     }
 
+    private static boolean beginsLikeJson(byte[] body) {
+        int first = JsonScanner.skipSpace(body, 0);
+        return first < body.length && body[first] == '{';
+    }
+
     /** Checks that an answer says what it is, as those of version v1 must. */
     public static void requireKind(ObjectNode answer, GroupVersionKind kind) throws HookException {
         GroupVersionKind found = GroupVersionKind.of(answer);
@@ -142,8 +163,7 @@ public final class HookClient {
     }
 
     private String refusal(int code, byte[] body) {
-        String text = new String(body, StandardCharsets.UTF_8).strip();
-        if (text.startsWith("{")) {
+        if (beginsLikeJson(body)) {
             try {
                 GroupVersionKind kind = new GroupVersionKind("", "v1", "Status");
                 ObjectNode status = codec.decode(body, MediaType.JSON, kind).object();
@@ -153,10 +173,10 @@ public final class HookClient {
                 }
             } catch (DecodeException e) {
                 // It isn't a Status, so treat it as any other text.
-                return ServerErrors.text(code, text);
+                return ServerErrors.text(code, body);
             }
         }
-        return ServerErrors.text(code, text);
+        return ServerErrors.text(code, body);
     }
 
     /** Removes the metrics of its server, unless one of the other clients calls that too. */

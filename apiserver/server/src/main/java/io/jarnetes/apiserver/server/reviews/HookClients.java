@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.reviews;
 import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.server.reviews.Redirects.Redirect;
+import io.jarnetes.apiserver.server.webhook.LargeAnswers;
 import io.jarnetes.base.metrics.Metrics;
 import io.jarnetes.base.metrics.RestClientMetrics;
 import io.jarnetes.kubemodel.Trees;
@@ -33,12 +34,13 @@ public final class HookClients implements AutoCloseable {
     private final ServiceRoutes routes;
     private final Redirects redirects;
     private final Metrics metrics;
+    private final LargeAnswers largeAnswers;
     private final Map<String, HookClient> clients = new LinkedHashMap<>(16, 0.75f, true);
 
     /** Clients that call webhooks without credentials. */
     @Inject
     public HookClients(Schema schema, ServiceRoutes routes, Redirects redirects, Metrics metrics) {
-        this(schema, HookCredentials.NONE, routes, redirects, metrics);
+        this(schema, HookCredentials.NONE, routes, redirects, metrics, new LargeAnswers());
     }
 
     private HookClients(
@@ -46,17 +48,19 @@ public final class HookClients implements AutoCloseable {
             HookCredentials credentials,
             ServiceRoutes routes,
             Redirects redirects,
-            Metrics metrics) {
+            Metrics metrics,
+            LargeAnswers largeAnswers) {
         this.schema = schema;
         this.credentials = credentials;
         this.routes = routes;
         this.redirects = redirects;
         this.metrics = metrics;
+        this.largeAnswers = largeAnswers;
     }
 
     /** Clients that call webhooks with these credentials. */
     public HookClients as(HookCredentials others) {
-        return new HookClients(schema, others, routes, redirects, metrics);
+        return new HookClients(schema, others, routes, redirects, metrics, largeAnswers);
     }
 
     /**
@@ -146,6 +150,7 @@ public final class HookClients implements AutoCloseable {
         RestClientMetrics requests = new RestClientMetrics(metrics, Urls.authority(url));
         return new HookClient(
                 new WebhookClient(url, login, servers, requests),
+                largeAnswers,
                 url,
                 TreeCodec.of(new ReviewTypes(schema)),
                 requests,

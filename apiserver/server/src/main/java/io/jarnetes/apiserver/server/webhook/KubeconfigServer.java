@@ -10,6 +10,7 @@ import io.jarnetes.net.client.RetryAfter;
 import io.jarnetes.net.client.WebhookClient;
 import io.jarnetes.net.client.WholeResponse;
 import io.jarnetes.net.kubeconfig.KubeConfig;
+import io.jarnetes.text.Excerpt;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.URI;
@@ -41,6 +42,7 @@ public final class KubeconfigServer implements AutoCloseable {
             Set.of("InternalError", "ServerTimeout", "Timeout", "TooManyRequests");
 
     private final WebhookClient server;
+    private final LargeAnswers largeAnswers = new LargeAnswers();
     private final URI url;
     private final Duration timeout;
     private final Duration backoff;
@@ -53,7 +55,7 @@ public final class KubeconfigServer implements AutoCloseable {
         private final boolean transientFailure;
 
         RefusedException(String message, boolean transientFailure) {
-            super(message);
+            super(Excerpt.of(message));
             this.transientFailure = transientFailure;
         }
     }
@@ -99,8 +101,8 @@ public final class KubeconfigServer implements AutoCloseable {
      * @throws IOException also if the response is of another kind, or has values of a wrong type
      */
     public JsonNode review(JsonNode review, FieldTypes fields) throws IOException {
-        String text = post(review, KubeconfigServer::isTemporary, REVIEW_LIMIT);
-        if (!((text.isBlank() ? Trees.object() : tree(text)) instanceof ObjectNode response)) {
+        JsonNode answer = post(review, KubeconfigServer::isTemporary, REVIEW_LIMIT);
+        if (!(answer instanceof ObjectNode response)) {
             throw new RefusedException(
                     "the server at " + url + " didn't return a JSON object", false);
         }
@@ -112,7 +114,8 @@ public final class KubeconfigServer implements AutoCloseable {
             }
         }
         if (!errors.isEmpty()) {
-            throw new IOException("invalid response of " + url + ": " + String.join(", ", errors));
+            throw new IOException(
+                    "invalid response of " + url + ": " + Excerpt.of(String.join(", ", errors)));
         }
         return response.path("status");
     }
@@ -133,7 +136,7 @@ public final class KubeconfigServer implements AutoCloseable {
     }
 
     /** Returns the body of the first response with a status of 2xx. */
-    private String post(JsonNode object, Predicate<IOException> repeats, Duration limit)
+    private JsonNode post(JsonNode object, Predicate<IOException> repeats, Duration limit)
             throws IOException {
         byte[] body = object.toString().getBytes(StandardCharsets.UTF_8);
         long endNanos = System.nanoTime() + limit.toNanos();
@@ -159,26 +162,32 @@ public final class KubeconfigServer implements AutoCloseable {
         }
     }
 
-    private String once(byte[] body, Duration time) throws IOException {
-        WholeResponse answer = server.post(url, Map.of(), body, MAX_BYTES, time);
+    private JsonNode once(byte[] body, Duration time) throws IOException {
+        try (AnswerLimits limits = new AnswerLimits(largeAnswers, body, time)) {
+            WholeResponse answer = server.post(url, Map.of(), body, limits.bytes(MAX_BYTES), time);
+            limits.checkAnswer(answer.body());
+            return read(answer);
+        }
+    }
+
+    private static JsonNode read(WholeResponse answer) throws RefusedException {
         int status = answer.status();
-        String text = answer.text(StandardCharsets.UTF_8);
+        JsonNode tree = tree(answer.text(StandardCharsets.UTF_8));
         if (status / 100 != 2) {
-            JsonNode tree = tree(text);
             String why = Trees.text(tree, "message");
             throw new RefusedException(
-                    why.isEmpty() ? ServerErrors.text(status, text.strip()) : why,
+                    why.isEmpty() ? ServerErrors.text(status, answer.body()) : why,
                     TEMPORARY.contains(ServerErrors.reason(status))
                             || TEMPORARY.contains(Trees.text(tree, "reason"))
                             || RetryAfter.seconds(answer.header("Retry-After")) > 0
                             || Trees.number(tree, 0, "details", "retryAfterSeconds") > 0);
         }
-        return text;
+        return tree;
     }
 
     private static JsonNode tree(String text) {
         try {
-            return MAPPER.readTree(text);
+            return text.isBlank() ? Trees.object() : MAPPER.readTree(text);
         } catch (JacksonException e) {
             return Trees.array();
         }

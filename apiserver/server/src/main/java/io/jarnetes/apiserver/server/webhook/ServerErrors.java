@@ -1,11 +1,15 @@
 package io.jarnetes.apiserver.server.webhook;
 
 import io.jarnetes.text.GoQuote;
+import java.nio.charset.StandardCharsets;
 
 /** Client-go's message for an error response that isn't a {@code Status}. */
 public final class ServerErrors {
 
     private static final int SERVER_ERROR = 500;
+
+    /** Client-go's limit. */
+    private static final int MAX_TEXT_BYTES = 2048;
 
     private ServerErrors() {}
 
@@ -26,6 +30,14 @@ public final class ServerErrors {
             case 504 -> "Timeout";
             default -> code >= SERVER_ERROR ? "InternalError" : "";
         };
+    }
+
+    /** Quotes only the beginning of the body. */
+    public static String text(int code, byte[] body) {
+        return text(
+                code,
+                new String(body, 0, Math.min(body.length, MAX_TEXT_BYTES), StandardCharsets.UTF_8)
+                        .strip());
     }
 
     public static String text(int code, String body) {

@@ -12,6 +12,7 @@ import io.jarnetes.apiserver.server.patch.JsonPatch;
 import io.jarnetes.apiserver.server.patch.PatchException;
 import io.jarnetes.apiserver.server.reviews.HookException;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.Excerpt;
 import io.jarnetes.text.GoQuote;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
@@ -83,9 +84,9 @@ record PatchedObject(TreeCodec codec, Defaulting defaulting) {
             if (e.kind() == PatchException.Kind.BAD_REQUEST) {
                 throw undecodable(String.valueOf(e.getMessage()));
             }
-            throw ApiException.internalError(String.valueOf(e.getMessage()));
+            throw ApiException.internalError(Excerpt.of(String.valueOf(e.getMessage())));
         } catch (DecodeException e) {
-            throw ApiException.internalError(String.valueOf(e.getMessage()));
+            throw ApiException.internalError(Excerpt.of(String.valueOf(e.getMessage())));
         }
     }
 
@@ -97,7 +98,11 @@ record PatchedObject(TreeCodec codec, Defaulting defaulting) {
                         500,
                         "",
                         "converting (%s.%s) to (%s.%s): unknown conversion"
-                                .formatted(found.version(), found.kind(), group, wanted.kind()),
+                                .formatted(
+                                        Excerpt.of(found.version()),
+                                        Excerpt.of(found.kind()),
+                                        group,
+                                        wanted.kind()),
                         null));
     }
 }

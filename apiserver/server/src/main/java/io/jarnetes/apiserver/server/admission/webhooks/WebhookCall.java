@@ -11,6 +11,7 @@ import io.jarnetes.apiserver.server.trace.RequestListener;
 import io.jarnetes.apiserver.server.trace.WaitTime;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.simulated.WebhookSkip;
+import io.jarnetes.text.Excerpt;
 import io.jarnetes.text.GoQuote;
 import io.jarnetes.text.Shell;
 import java.util.UUID;
@@ -22,6 +23,9 @@ import tools.jackson.databind.node.ObjectNode;
  * @param skipSimulated whether requests pass all webhooks whose pods are simulated
  */
 record WebhookCall(HookClients clients, TreeCodec codec, boolean skipSimulated) {
+
+    /** The request keeps them to its end, although only the first 4,096 characters are sent. */
+    private static final int MAX_WARNINGS = 256;
 
     /**
      * The webhook's response, which allows the request.
@@ -42,7 +46,10 @@ record WebhookCall(HookClients clients, TreeCodec codec, boolean skipSimulated) 
         ObjectNode response = response(webhook, request, mutating);
         Trees.map(response, "auditAnnotations")
                 .forEach((key, value) -> attributes.annotate(webhook.name(), key, value));
-        Trees.texts(response, "warnings").forEach(attributes.warnings());
+        Trees.texts(response, "warnings").stream()
+                .limit(MAX_WARNINGS)
+                .map(Excerpt::of)
+                .forEach(attributes.warnings());
         if (!Trees.flag(response, "allowed")) {
             throw Denial.of(webhook.name(), response);
         }

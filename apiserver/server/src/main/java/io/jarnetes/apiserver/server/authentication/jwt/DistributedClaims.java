@@ -5,6 +5,7 @@ import io.jarnetes.apiserver.server.authentication.UnverifiedToken;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.client.UrlClient;
 import io.jarnetes.net.client.WholeResponse;
+import io.jarnetes.text.Excerpt;
 import io.jarnetes.text.GoQuote;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -83,6 +84,7 @@ final class DistributedClaims {
     }
 
     private static AuthenticationException failed(String why) {
-        return new AuthenticationException("oidc: could not expand distributed claims: " + why);
+        return new AuthenticationException(
+                "oidc: could not expand distributed claims: " + Excerpt.of(why));
     }
 }

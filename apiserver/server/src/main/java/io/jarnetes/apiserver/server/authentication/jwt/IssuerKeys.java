@@ -9,6 +9,7 @@ import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.client.UrlClient;
 import io.jarnetes.net.client.WholeResponse;
+import io.jarnetes.text.Excerpt;
 import io.jarnetes.text.GoQuote;
 import io.jarnetes.text.pem.Pem;
 import java.io.IOException;
@@ -163,7 +164,7 @@ final class IssuerKeys {
                     "oidc: issuer did not match the issuer returned by provider, expected "
                             + GoQuote.of(issuer.url())
                             + " got "
-                            + GoQuote.of(name));
+                            + GoQuote.of(Excerpt.of(name)));
         }
         String keys = Trees.text(discovery, "jwks_uri");
         if (keys.isEmpty()) {

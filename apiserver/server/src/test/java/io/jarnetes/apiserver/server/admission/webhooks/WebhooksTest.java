@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.admission.webhooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.schema.Schema;
@@ -31,6 +32,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +40,7 @@ import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Refusals that a transcript can't bring about. */
 class WebhooksTest {
@@ -175,5 +178,50 @@ class WebhooksTest {
                         new FakeListers(), TestNodes.routes(new FakeListers()), new Random(1)),
                 redirects,
                 new Metrics());
+    }
+
+    private static String failureFor(int status, String body) throws HookException {
+        try (LoopbackServer server = new LoopbackServer(_ -> new Answer(status, body));
+                HookClients clients = clients()) {
+            HookClient client =
+                    clients.of(Json.of("url", server.url(), "caBundle", bundle(server)));
+            return String.valueOf(
+                    catchThrowableOfType(
+                                    HookException.class,
+                                    () -> client.ask(REVIEW, new byte[0], Duration.ofMinutes(1)))
+                            .getMessage());
+        }
+    }
+
+    @Test
+    void aLongAnswerIsCutInAnError() throws HookException {
+        String page = "x".repeat(5_000_000);
+        assertThat(failureFor(500, page))
+                .isEqualTo(
+                        "an error on the server (\"%s\") has prevented the request from succeeding",
+                        "x".repeat(2048));
+        assertThat(
+                        failureFor(
+                                500,
+                                "{\"apiVersion\":\"v1\",\"kind\":\"Status\",\"message\":\""
+                                        + page
+                                        + "\"}"))
+                .isEqualTo("x".repeat(16_384) + "...");
+        assertThat(failureFor(200, "{\"apiVersion\":\"v1\",\"kind\":\"" + page + "\"}"))
+                .hasSizeLessThan(17_000);
+    }
+
+    @Test
+    void aLongDenialIsCut() {
+        Object causes = Collections.nCopies(10_000, Json.of("message", "m".repeat(1_000)));
+        ObjectNode response =
+                Json.of(
+                        "status",
+                        Json.of(
+                                "message",
+                                "x".repeat(5_000_000),
+                                "details",
+                                Json.of("causes", causes)));
+        assertThat(Denial.of("w", response).status().toString()).hasSizeLessThan(60_000);
     }
 }

@@ -1,0 +1,62 @@
+package io.jarnetes.apiserver.server.webhook;
+
+import io.jarnetes.apiserver.server.errors.ApiException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Lets unusually large answers of webhooks take turns. The limits of one answer don't protect the
+ * heap, because hundreds of requests may call a webhook at once.
+ */
+public final class LargeAnswers {
+
+    /** The turns that this thread's write has taken. */
+    private static final ScopedValue<Set<Semaphore>> OF_WRITE = ScopedValue.newInstance();
+
+    private final Semaphore turn = new Semaphore(1, true);
+
+    /** Runs a write, which keeps its turn to the end, because a patch lives on in the object. */
+    public static void keptDuring(Runnable write) {
+        Set<Semaphore> taken = new HashSet<>();
+        try {
+            ScopedValue.where(OF_WRITE, taken).run(write);
+        } finally {
+            taken.forEach(Semaphore::release);
+        }
+    }
+
+    /** One call's claim to the turn. Used by one thread. */
+    final class Turn implements AutoCloseable {
+
+        private final Set<Semaphore> own = new HashSet<>();
+
+        /**
+         * Waits for the turn, unless this call or its write has it.
+         *
+         * @throws ApiException 429, so that no failure policy lets the request pass unchecked
+         */
+        void take(Duration patience) {
+            Set<Semaphore> taken = OF_WRITE.orElse(own);
+            try {
+                if (taken.contains(turn)
+                        || turn.tryAcquire(patience.toNanos(), TimeUnit.NANOSECONDS)) {
+                    taken.add(turn);
+                    return;
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+            throw ApiException.tooManyRequests(
+                    "the server's memory for large answers of webhooks is in use, please try again later",
+                    1);
+        }
+
+        @Override
+        public void close() {
+            own.forEach(Semaphore::release);
+        }
+    }
+}
