@@ -411,7 +411,9 @@ public final class ApiClient implements AutoCloseable {
         try (Body body = response.body()) {
             body.limitSilence(limit);
             throw ApiResponses.failure(
-                    response.code(), response.retryAfterSeconds(), body.readAllBytes());
+                    response.code(),
+                    response.retryAfterSeconds(),
+                    body.readNBytes(ApiResponses.MAX_FAILURE_BYTES));
         } catch (IOException e) {
             throw ApiException.unreachable("GET " + path, e);
         }

@@ -2,6 +2,8 @@ package io.jarnetes.kubeclient;
 
 import io.jarnetes.kubeclient.http.ClientResponse;
 import io.jarnetes.kubemodel.Json;
+import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.Excerpt;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -10,12 +12,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Waits for responses and reads them. A request that has failed becomes an {@link ApiException}.
  */
 final class ApiResponses {
+    /**
+     * The API server's errors about one object have about 1 MiB at most, and a Status has them
+     * twice.
+     */
+    static final int MAX_FAILURE_BYTES = 4 << 20;
+
+    /** A token becomes at most 64 bytes of a tree, which may take an eighth of the heap. */
+    private static final long MAX_TOKENS = Runtime.getRuntime().maxMemory() / 8 / 64;
+
     private ApiResponses() {}
 
     static <T> T await(CompletableFuture<T> future, String what, Duration limit) {
@@ -40,9 +53,14 @@ final class ApiResponses {
     static ApiException failure(int code, int retryAfterSeconds, byte[] body) {
         ObjectNode status;
         try {
-            status = Json.parse(body);
+            status = tree(body);
         } catch (IllegalArgumentException e) {
-            status = Json.of("message", new String(body, StandardCharsets.UTF_8).strip());
+            int length = Math.min(body.length, MAX_FAILURE_BYTES);
+            status =
+                    Json.of("message", new String(body, 0, length, StandardCharsets.UTF_8).strip());
+        }
+        if (status.has("message")) {
+            status.put("message", Excerpt.of(Trees.text(status, "message")));
         }
         if (retryAfterSeconds > 0 && !status.has("details")) {
             status.set("details", Json.of("retryAfterSeconds", retryAfterSeconds));
@@ -63,9 +81,28 @@ final class ApiResponses {
 
     static ObjectNode parse(String what, byte[] response) {
         try {
-            return Json.parse(response);
+            return tree(response);
         } catch (IllegalArgumentException e) {
             throw ApiException.unreachable(what + ": invalid response", e);
         }
+    }
+
+    /**
+     * @throws IllegalArgumentException if it isn't an object, or its tree would be too large
+     */
+    private static ObjectNode tree(byte[] json) {
+        if (json.length > MAX_TOKENS) {
+            try (JsonParser parser = Json.parser(json)) {
+                for (long tokens = 1; parser.nextToken() != null; tokens++) {
+                    if (tokens > MAX_TOKENS) {
+                        throw new IllegalArgumentException(
+                                "it has more values than the heap allows");
+                    }
+                }
+            } catch (JacksonException e) {
+                throw new IllegalArgumentException("not JSON: " + e.getOriginalMessage(), e);
+            }
+        }
+        return Json.parse(json);
     }
 }

@@ -19,6 +19,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -57,8 +58,14 @@ abstract sealed class ClientExchange extends SimpleChannelInboundHandler<HttpObj
             keepAlive = HttpUtil.isKeepAlive(head);
             head(context.channel(), code);
         }
-        if (part instanceof HttpContent content && code != 0) {
-            bytes(content.content());
+        if (part instanceof HttpContent content && code != 0 && !over) {
+            try {
+                bytes(content.content());
+            } catch (IOException tooLarge) {
+                fail(tooLarge);
+                context.close();
+                return;
+            }
             if (part instanceof LastHttpContent) {
                 finish(context);
             }
@@ -125,7 +132,7 @@ abstract sealed class ClientExchange extends SimpleChannelInboundHandler<HttpObj
 
     abstract void head(Channel channel, int status);
 
-    abstract void bytes(ByteBuf content);
+    abstract void bytes(ByteBuf content) throws IOException;
 
     abstract void end(int status);
 
@@ -133,28 +140,52 @@ abstract sealed class ClientExchange extends SimpleChannelInboundHandler<HttpObj
 
     /** Completes when the whole response has arrived. */
     static final class Whole extends ClientExchange {
-        private final CompletableFuture<ClientResponse> future;
-        private final ByteArrayOutputStream body = new ByteArrayOutputStream();
+        /**
+         * Small responses need no room, so that large ones can't keep a lease from being renewed.
+         */
+        private static final int SMALL_BYTES = 64 * 1024;
 
-        Whole(CompletableFuture<ClientResponse> future) {
+        private final CompletableFuture<ClientResponse> future;
+        private final Semaphore room;
+        private final ByteArrayOutputStream body = new ByteArrayOutputStream();
+        private int takenBytes;
+
+        /**
+         * @param room the bytes that all large responses may still take
+         */
+        Whole(CompletableFuture<ClientResponse> future, Semaphore room) {
             this.future = future;
+            this.room = room;
         }
 
         @Override
         void head(Channel channel, int status) {}
 
         @Override
-        void bytes(ByteBuf content) {
+        void bytes(ByteBuf content) throws IOException {
+            int size = body.size() + content.readableBytes();
+            if (size > ClientResponse.MAX_BYTES) {
+                throw new IOException(
+                        "the response is longer than " + ClientResponse.MAX_BYTES + " bytes");
+            }
+            if (size > SMALL_BYTES) {
+                if (!room.tryAcquire(size - takenBytes)) {
+                    throw new IOException("the memory for large responses is in use");
+                }
+                takenBytes = size;
+            }
             body.writeBytes(ByteBufUtil.getBytes(content));
         }
 
         @Override
         void end(int status) {
+            room.release(takenBytes);
             future.complete(new ClientResponse(status, retryAfterSeconds, body.toByteArray()));
         }
 
         @Override
         void failed(IOException cause) {
+            room.release(takenBytes);
             future.completeExceptionally(cause);
         }
     }

@@ -19,6 +19,7 @@ public final class ClientLoop {
     private static final int MAX_LISTS = 16;
 
     private final Semaphore listTurns = new Semaphore(MAX_LISTS, true);
+    private final Semaphore responseBytes = new Semaphore(2 * ClientResponse.MAX_BYTES);
     private @Nullable EventLoopGroup group;
     private int users;
     private final WriteLoad writes = new WriteLoad();
@@ -30,6 +31,11 @@ public final class ClientLoop {
 
     Semaphore listTurns() {
         return listTurns;
+    }
+
+    /** The bytes that large responses may still take while they arrive. */
+    Semaphore responseBytes() {
+        return responseBytes;
     }
 
     /** Counts another user, who must call {@link #release} once. */

@@ -113,7 +113,9 @@ public final class Transport implements AutoCloseable {
     /** Sends a request and returns the whole response. Cancelling the future ends the request. */
     public CompletableFuture<ClientResponse> send(ClientRequest request) {
         CompletableFuture<ClientResponse> future = new CompletableFuture<>();
-        enqueue(new Waiting(request, new ClientExchange.Whole(future), future));
+        enqueue(
+                new Waiting(
+                        request, new ClientExchange.Whole(future, shared.responseBytes()), future));
         return future;
     }
 

@@ -1,11 +1,13 @@
 package io.jarnetes.kubeclient.informers;
 
 import io.jarnetes.kubemodel.Trees;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -21,13 +23,17 @@ import tools.jackson.databind.node.ObjectNode;
  * <p>When the Pods of 40 Deployments are interleaved, a running Pod's tree takes 1.6 kB instead of
  * 13 kB. Parsing it takes 19 µs instead of 14, not counting the garbage collector's work.
  *
- * <p>An instance is for one response or event, and one thread.
+ * <p>An instance is for one list or event, and one thread.
  */
 final class CompactTrees {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final int FIRST_STACK_SIZE = 64;
 
+    /** About what a part takes beside its text or its children. */
+    private static final int PART_BYTES = 64;
+
     private final PartTable table;
+    private long leftBytes;
 
     // The children of all objects and arrays that the parser is in, the innermost last.
     private String[] nameStack = new String[FIRST_STACK_SIZE];
@@ -35,7 +41,25 @@ final class CompactTrees {
     private int top;
 
     CompactTrees(PartTable table) {
+        this(table, Long.MAX_VALUE);
+    }
+
+    /**
+     * @param maxBytes of memory for all parts that are new; beyond it, reading fails with {@link
+     *     JacksonIOException}
+     */
+    CompactTrees(PartTable table, long maxBytes) {
         this.table = table;
+        this.leftBytes = maxBytes;
+    }
+
+    private <T> T spent(T part, long ownBytes) {
+        leftBytes -= PART_BYTES + ownBytes;
+        if (leftBytes < 0) {
+            throw JacksonIOException.construct(
+                    new IOException("the response needs more memory than the heap allows"));
+        }
+        return part;
     }
 
     /**
@@ -43,11 +67,13 @@ final class CompactTrees {
      * Its top level can still be changed, until it is passed to {@link #freeze}.
      */
     ObjectNode readApiObject(JsonParser parser) {
-        ObjectNode object = Trees.object();
+        ObjectNode object = spent(Trees.object(), 0);
         for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             boolean metadata =
                     parser.nextToken() == JsonToken.START_OBJECT && name.equals("metadata");
-            object.set(name, metadata ? readObject(parser, "managedFields") : read(parser));
+            object.set(
+                    spent(name, name.length()),
+                    metadata ? readObject(parser, "managedFields") : read(parser));
         }
         return object;
     }
@@ -87,7 +113,9 @@ final class CompactTrees {
     private JsonNode leaf(JsonNode leaf) {
         int hash = leaf.hashCode();
         JsonNode known = table.find(hash, JsonNode.class, leaf, JsonNode::equals);
-        return known != null ? known : table.add(hash, leaf);
+        return known != null
+                ? known
+                : table.add(hash, spent(leaf, leaf.isString() ? leaf.stringValue().length() : 0));
     }
 
     private ObjectNode readObject(JsonParser parser, @Nullable String omitted) {
@@ -113,12 +141,14 @@ final class CompactTrees {
             if (shared.hasDuplicates()) {
                 return withLastValues(names, values);
             }
-            table.add(namesHash, shared);
+            table.add(namesHash, spent(shared, 0));
         }
         int hash = 31 * namesHash + identityHash(values);
         CompactFields fields = new CompactFields(shared, values);
         ObjectNode known = table.find(hash, CompactObject.class, fields, CompactObject::matches);
-        return known != null ? known : table.add(hash, new CompactObject(fields));
+        return known != null
+                ? known
+                : table.add(hash, spent(new CompactObject(fields), 4L * values.length));
     }
 
     /** Embedded JSON is stored as it was sent, so it may have a field twice. */
@@ -138,7 +168,9 @@ final class CompactTrees {
         JsonNode[] items = pop(from);
         int hash = identityHash(items);
         ArrayNode known = table.find(hash, ArrayNode.class, items, CompactTrees::hasSameItems);
-        return known != null ? known : table.add(hash, new ArrayNode(NODES, List.of(items)));
+        return known != null
+                ? known
+                : table.add(hash, spent(new ArrayNode(NODES, List.of(items)), 4L * items.length));
     }
 
     @SuppressWarnings("ReferenceEquality")
@@ -160,7 +192,8 @@ final class CompactTrees {
 
     private void push(String name, JsonNode value) {
         if (top == valueStack.length) {
-            nameStack = Arrays.copyOf(nameStack, top * 2);
+            // So many children may all have names of their own.
+            nameStack = spent(Arrays.copyOf(nameStack, top * 2), (long) top * PART_BYTES);
             valueStack = Arrays.copyOf(valueStack, top * 2);
         }
         nameStack[top] = name;

@@ -57,6 +57,10 @@ final class Reflector implements Runnable, AutoCloseable {
 
     private static final Duration HEAD_TIMEOUT = Duration.ofSeconds(60);
     private static final String PAGE_LIMIT = "&limit=5000";
+
+    /** Metadata is listed for every resource, so the list may come from an aggregated API. */
+    private static final long MAX_METADATA_BYTES = Runtime.getRuntime().maxMemory() / 3;
+
     private static final int WATCH_SECONDS = 300;
     private static final long FIRST_BACKOFF_MILLIS = 20;
     private static final long LAST_BACKOFF_MILLIS = 10_000;
@@ -207,11 +211,17 @@ final class Reflector implements Runnable, AutoCloseable {
      */
     private String list() {
         List<KubeObject> objects = new ArrayList<>();
+        CompactTrees trees =
+                new CompactTrees(
+                        parts, content == Content.METADATA ? MAX_METADATA_BYTES : Long.MAX_VALUE);
         JsonNode metadata =
-                page(listed ? "resourceVersion=" + PAGE_LIMIT : "resourceVersion=0", objects);
+                page(
+                        listed ? "resourceVersion=" + PAGE_LIMIT : "resourceVersion=0",
+                        trees,
+                        objects);
         while (!Trees.text(metadata, "continue").isEmpty()) {
             String token = Resource.escape(Trees.text(metadata, "continue"));
-            metadata = page("continue=" + token + PAGE_LIMIT, objects);
+            metadata = page("continue=" + token + PAGE_LIMIT, trees, objects);
         }
         String version = Trees.text(metadata, "resourceVersion");
         sink.replace(objects);
@@ -221,16 +231,14 @@ final class Reflector implements Runnable, AutoCloseable {
     }
 
     /** Adds the objects of one response, and returns its metadata. */
-    private JsonNode page(String options, List<KubeObject> objects) {
+    private JsonNode page(String options, CompactTrees trees, List<KubeObject> objects) {
         return client.list(
                 path + "?" + options + (query.isEmpty() ? "" : "&" + query),
                 content.ofList,
                 body -> {
                     listed = true;
                     return ListItems.read(
-                            body,
-                            new CompactTrees(parts),
-                            item -> objects.add(sink.reuse(taken(item))));
+                            body, trees, item -> objects.add(sink.reuse(taken(item))));
                 });
     }
 

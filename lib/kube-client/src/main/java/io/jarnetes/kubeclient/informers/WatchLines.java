@@ -21,6 +21,9 @@ final class WatchLines implements AutoCloseable {
     /** Far more than the largest object that etcd takes, with every byte escaped. */
     static final int MAX_LINE_BYTES = 32 << 20;
 
+    /** The API server passes on whatever an aggregated API sends. */
+    private static final long MAX_TREE_BYTES = Runtime.getRuntime().maxMemory() / 4;
+
     private final InputStream in;
     private final Consumer<String> onUnreadable;
     private final PartTable parts;
@@ -82,7 +85,7 @@ final class WatchLines implements AutoCloseable {
         }
         ObjectNode event = event(line.toByteArray());
         if (event == null) {
-            onUnreadable.accept("it is not a JSON object, or is nested too deeply");
+            onUnreadable.accept("it is not a JSON object, or is too large or nested too deeply");
         }
         return event;
     }
@@ -92,7 +95,7 @@ final class WatchLines implements AutoCloseable {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
                 return null;
             }
-            CompactTrees trees = new CompactTrees(parts);
+            CompactTrees trees = new CompactTrees(parts, MAX_TREE_BYTES);
             ObjectNode event = Trees.object();
             for (String name = parser.nextName(); name != null; name = parser.nextName()) {
                 boolean object = parser.nextToken() == JsonToken.START_OBJECT;

@@ -10,6 +10,7 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.timeout.IdleStateEvent;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +34,11 @@ class PooledConnectionTest {
         PooledConnection connection = new PooledConnection.Http1(channel);
         CompletableFuture<ClientResponse> response = new CompletableFuture<>();
         ClientRequest get = new ClientRequest("GET", "/", List.of(), null);
-        connection.start(get.message("h"), new ClientExchange.Whole(response), _ -> {}, () -> {});
+        connection.start(
+                get.message("h"),
+                new ClientExchange.Whole(response, new Semaphore(0)),
+                _ -> {},
+                () -> {});
         receive("HTTP/1.1 200 OK~Content-Length: 0~~" + along);
         if (!later.isEmpty()) {
             receive(later);
@@ -61,5 +66,24 @@ class PooledConnectionTest {
         }
         silence(READER_IDLE_STATE_EVENT);
         assertThat(channel.isActive()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"65536, 0, true", "70000, 70000, true", "70000, 69999, false"})
+    void aLargeResponseNeedsRoomUntilItHasEnded(int bytes, int roomBytes, boolean fits) {
+        Semaphore room = new Semaphore(roomBytes);
+        CompletableFuture<ClientResponse> response = new CompletableFuture<>();
+        ClientRequest get = new ClientRequest("GET", "/", List.of(), null);
+        new PooledConnection.Http1(channel)
+                .start(
+                        get.message("h"),
+                        new ClientExchange.Whole(response, room),
+                        _ -> {},
+                        () -> {});
+        receive("HTTP/1.1 200 OK~Content-Length: " + bytes + "~~" + "x".repeat(bytes));
+        assertThat(response).isDone();
+        assertThat(response.isCompletedExceptionally()).isEqualTo(!fits);
+        assertThat(channel.isOpen()).isEqualTo(fits);
+        assertThat(room.availablePermits()).isEqualTo(roomBytes);
     }
 }

@@ -17,9 +17,11 @@ import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -142,6 +144,18 @@ class StreamedListsTest {
             answer("resourceVersion=&limit", page("b", "")).close();
             answer("watch=1", "");
             assertThat(pods.list()).singleElement().isSameAs(unchanged);
+        }
+    }
+
+    @Test
+    void aListOfTooManyItemsOrValuesFails() {
+        for (String items :
+                List.of("{},".repeat(20_000) + "{}", "{'a':[" + "{},".repeat(100_000) + "{}]}")) {
+            InputStream body = new ByteArrayInputStream(json("{'items':[" + items + "]}"));
+            CompactTrees limited = new CompactTrees(new PartTable(), 1 << 20);
+            assertThatThrownBy(() -> ListItems.read(body, limited, _ -> {}))
+                    .isInstanceOf(IOException.class)
+                    .hasMessageContaining("more memory than the heap allows");
         }
     }
 }

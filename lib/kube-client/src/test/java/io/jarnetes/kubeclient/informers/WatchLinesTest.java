@@ -39,7 +39,7 @@ class WatchLinesTest {
             assertThat(lines.next()).hasToString("{\"a\":1}");
             assertThat(skipped)
                     .containsExactly(
-                            "it is not a JSON object, or is nested too deeply",
+                            "it is not a JSON object, or is too large or nested too deeply",
                             "it is longer than 33554432 bytes");
         }
     }
