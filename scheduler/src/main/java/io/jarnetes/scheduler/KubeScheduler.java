@@ -5,9 +5,9 @@ import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.log.Log;
-import io.jarnetes.base.yaml.Yaml;
 import io.jarnetes.kubeclient.component.ComponentFlags;
 import io.jarnetes.os.Platform;
+import io.jarnetes.text.SavedText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,7 +78,7 @@ public final class KubeScheduler implements Program {
             if (!Files.exists(Path.of(file))) {
                 throw new IOException("open " + file + ": no such file or directory");
             }
-            config = ConfigFile.parse(Yaml.text(Files.readAllBytes(Path.of(file))), file);
+            config = ConfigFile.parse(SavedText.read(Path.of(file)), file);
         }
         return new SchedulerConfig(
                 common.kubeConfig(config.kubeconfig(), env, log),

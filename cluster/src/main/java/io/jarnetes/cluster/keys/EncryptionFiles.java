@@ -100,7 +100,7 @@ public final class EncryptionFiles {
 
     /** The path for a copy of the default file, named after a hash of its content. */
     public Path copyOfUsual() throws IOException {
-        byte[] digest = Digests.sha256().digest(Files.readAllBytes(usual()));
+        byte[] digest = Digests.sha256().digest(SavedText.bytes(usual()));
         return pki.resolve(FORMER + HexFormat.of().formatHex(digest, 0, 6) + ".yaml");
     }
 
@@ -109,7 +109,7 @@ public final class EncryptionFiles {
      */
     public void keepUsual() throws IOException {
         if (Files.exists(usual()) && !isNewestCopy(usual())) {
-            PrivateFile.write(copyOfUsual(), Files.readAllBytes(usual()));
+            PrivateFile.write(copyOfUsual(), SavedText.bytes(usual()));
         }
     }
 
@@ -172,7 +172,7 @@ public final class EncryptionFiles {
 
     private static String text(Path file) {
         try {
-            return SavedText.decodeLeniently(Files.readAllBytes(file));
+            return SavedText.decodeLeniently(SavedText.bytes(file));
         } catch (IOException e) {
             return "";
         }
@@ -219,7 +219,7 @@ public final class EncryptionFiles {
                                                 + ".yaml"));
             }
             if (valid.isPresent()) {
-                PrivateFile.write(usual(), Files.readAllBytes(valid.get()));
+                PrivateFile.write(usual(), SavedText.bytes(valid.get()));
                 report.accept(fault.get() + ": restored the last valid copy");
             } else {
                 directory.encryption();

@@ -1,4 +1,4 @@
-/** Text formats as Go reads and writes them. This module depends on nothing but the JDK. */
+/** Text formats as Go reads and writes them. This module depends on no other module. */
 @NullMarked
 package io.jarnetes.text;
 

@@ -1,17 +1,16 @@
 package io.jarnetes.testing;
 
+import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.net.JarURLConnection;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLConnection;
-import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -25,6 +24,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 
 /** Finds and reads the files that a location of {@link JarnetesTest#load} stands for. */
 final class ManifestFiles {
@@ -160,10 +160,9 @@ final class ManifestFiles {
     /** Reads UTF-8, or UTF-16 with a byte order mark, which Windows PowerShell writes. */
     private static Source read(String name, String relative, InputStream in) throws IOException {
         try (in) {
-            byte[] bytes = in.readAllBytes();
-            boolean wide = bytes.length > 0 && (bytes[0] & 0xFE) == 0xFE;
-            Charset charset = wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
-            String text = charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+            StringWriter decoded = new StringWriter();
+            new YamlUnicodeReader(new ByteArrayInputStream(in.readAllBytes())).transferTo(decoded);
+            String text = decoded.toString();
             if (text.indexOf(0) >= 0) {
                 throw new CharacterCodingException();
             }

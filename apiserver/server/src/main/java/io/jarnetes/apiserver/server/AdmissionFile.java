@@ -11,8 +11,8 @@ import io.jarnetes.base.yaml.Yaml;
 import io.jarnetes.base.yaml.YamlException;
 import io.jarnetes.kubemodel.GoJson;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.text.SavedText;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -40,7 +40,7 @@ final class AdmissionFile {
      */
     private record Source(Path file, @Nullable JsonNode inline) {
         byte[] settings() throws IOException {
-            return inline == null ? Files.readAllBytes(file) : GoJson.compact(inline);
+            return inline == null ? SavedText.readAsUtf8(file) : GoJson.compact(inline);
         }
     }
 
@@ -92,7 +92,7 @@ final class AdmissionFile {
     }
 
     private static Map<String, Source> sources(Path file) throws IOException {
-        byte[] text = Files.readAllBytes(file);
+        byte[] text = SavedText.readAsUtf8(file);
         Map<String, Source> sources = new HashMap<>();
         UnversionedSettings.pluginsOf(tree(text))
                 .forEach(name -> sources.put(name, new Source(file, null)));

@@ -7,9 +7,9 @@ import io.jarnetes.apiserver.server.authorization.modes.AbacPolicies;
 import io.jarnetes.apiserver.server.authorization.modes.AuthorizerFile;
 import io.jarnetes.apiserver.server.storage.encryption.EncryptionConfig;
 import io.jarnetes.base.log.Log;
-import io.jarnetes.base.yaml.Yaml;
 import io.jarnetes.base.yaml.YamlException;
 import io.jarnetes.tests.support.RandomInput;
+import io.jarnetes.text.SavedText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,9 +102,7 @@ class RandomFilesTest {
                  {resources: [secrets, "*.apps"], providers: [
                   {aesgcm: {keys: [{name: a, secret: YWFhYWFhYWFhYWFhYWFhYQ==}]}}, {identity: {}}]}]}
                 """,
-                file ->
-                        EncryptionConfig.anyKey(
-                                "file", Yaml.text(Files.readAllBytes(file)), new SecureRandom()));
+                file -> EncryptionConfig.anyKey("file", SavedText.read(file), new SecureRandom()));
     }
 
     @Test

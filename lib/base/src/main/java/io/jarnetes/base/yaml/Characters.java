@@ -1,8 +1,7 @@
 package io.jarnetes.base.yaml;
 
 import io.jarnetes.text.SavedText;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
+import java.io.IOException;
 
 /** From bytes to characters: a byte-order mark tells UTF-16 from UTF-8 and is left out. */
 final class Characters {
@@ -13,11 +12,8 @@ final class Characters {
         String decoded;
         try {
             decoded = SavedText.decode(text);
-        } catch (CharacterCodingException e) {
-            throw YamlException.of(
-                    SavedText.charset(text).equals(StandardCharsets.UTF_8)
-                            ? utf8Problem(text)
-                            : "invalid UTF-16");
+        } catch (IOException e) {
+            throw YamlException.of(utf8Problem(text));
         }
         if (!decoded.codePoints().allMatch(Characters::allowed)) {
             throw YamlException.of("control characters are not allowed");

@@ -43,23 +43,12 @@ public final class Yaml {
     /**
      * The first document as Java's own values, for configuration files.
      *
-     * @param text as {@link #text} gives it
      * @return null, or nested maps (of Strings to values), lists, Strings, Booleans, Longs,
      *     BigIntegers and BigDecimals
      * @throws YamlException with upstream's message if it can't be read
      */
     public static @Nullable Object values(String text) throws YamlException {
         return JsonTrees.values(read(text.getBytes(StandardCharsets.UTF_8)).tree());
-    }
-
-    /**
-     * The characters of a file: UTF-8, or UTF-16 if it begins with a byte-order mark, as in files
-     * that PowerShell writes.
-     *
-     * @throws YamlException with upstream's message if it is neither
-     */
-    public static String text(byte[] file) throws YamlException {
-        return Characters.decode(file);
     }
 
     /**

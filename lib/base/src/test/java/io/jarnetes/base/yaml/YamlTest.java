@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.text.SavedText;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.Charset;
@@ -69,7 +70,7 @@ class YamlTest {
         List<@Nullable Object> items = new ArrayList<>(List.of(1L, new BigDecimal("2.5")));
         items.add(null);
         for (Charset charset : List.of(UTF_8, UTF_16LE, UTF_16BE)) {
-            assertThat(Yaml.values(Yaml.text(file.getBytes(charset))))
+            assertThat(Yaml.values(SavedText.decode(file.getBytes(charset))))
                     .isEqualTo(Map.of("true", items, "name", "é"));
         }
     }

@@ -5,8 +5,8 @@ import io.jarnetes.base.log.Log;
 import io.jarnetes.base.yaml.Yaml;
 import io.jarnetes.base.yaml.YamlException;
 import io.jarnetes.text.GoQuote;
+import io.jarnetes.text.SavedText;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -78,7 +78,7 @@ public final class KubeconfigFile {
      */
     public static KubeconfigFile read(Path file, Log log) throws IOException {
         try {
-            JsonNode tree = Yaml.read(Files.readAllBytes(file)).tree();
+            JsonNode tree = Yaml.read(SavedText.readAsUtf8(file)).tree();
             Section root = new Section("", tree, file.toAbsolutePath().resolveSibling(""));
             if (!(tree.isObject() || tree.isNull())
                     || !root.text("kind").matches("|Config")

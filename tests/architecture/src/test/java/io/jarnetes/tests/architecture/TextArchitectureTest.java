@@ -19,7 +19,7 @@ import org.bouncycastle.pkcs.PKCS10CertificationRequest;
         importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.NoTestJars.class})
 class TextArchitectureTest {
     @ArchTest
-    static final ArchRule textNeedsNoOtherModule =
+    static final ArchRule textImportsNoOtherModule =
             noClasses()
                     .that()
                     .resideInAPackage("io.jarnetes.text..")
@@ -30,7 +30,8 @@ class TextArchitectureTest {
                             "java..",
                             "javax..",
                             "org.jspecify..",
-                            "org.bouncycastle..");
+                            "org.bouncycastle..",
+                            "org.yaml.snakeyaml.reader");
 
     @ArchTest
     static final ArchRule osNeedsOnlyTheJdk =

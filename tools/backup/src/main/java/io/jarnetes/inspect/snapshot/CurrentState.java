@@ -11,6 +11,7 @@ import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.etcd.storage.lease.Lessor;
 import io.jarnetes.etcd.storage.mvcc.Mvcc;
 import io.jarnetes.inspect.values.ValueText;
+import io.jarnetes.text.SavedText;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
@@ -78,7 +79,7 @@ record CurrentState(TemporaryFolder folder) {
             return null;
         }
         long lost = EncryptionKeys.undecrypted(StoredValues.decryptedBy(all), store);
-        JsonNode config = Yaml.read(Files.readAllBytes(all)).tree();
+        JsonNode config = Yaml.read(SavedText.readAsUtf8(all)).tree();
         Path copy = folder.newFile("current-keys.yaml");
         for (JsonNode key : config.findParents("secret")) {
             JsonNode secret = ((ObjectNode) key).replace("secret", newSecret());

@@ -10,6 +10,7 @@ import io.jarnetes.etcd.ctl.reader.Pair;
 import io.jarnetes.etcd.ctl.reader.StoreReader;
 import io.jarnetes.inspect.backup.Backup;
 import io.jarnetes.os.Platform;
+import io.jarnetes.text.SavedText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -148,7 +149,7 @@ public final class EncryptionKeys {
 
     /** The copy is private, and safely on the disk. */
     static void copy(Path from, Path to) throws IOException {
-        ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(from));
+        ByteBuffer bytes = ByteBuffer.wrap(SavedText.bytes(from));
         try (FileChannel out =
                 Platform.current()
                         .openPrivate(

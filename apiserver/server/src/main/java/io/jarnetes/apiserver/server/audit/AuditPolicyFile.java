@@ -8,8 +8,8 @@ import io.jarnetes.base.yaml.Yaml;
 import io.jarnetes.base.yaml.YamlException;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
+import io.jarnetes.text.SavedText;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -57,7 +57,7 @@ public final class AuditPolicyFile {
     public static AuditPolicy read(Path file, Log log) throws IOException {
         byte[] text;
         try {
-            text = Files.readAllBytes(file);
+            text = SavedText.readAsUtf8(file);
         } catch (IOException e) {
             throw new IOException(
                     "loading audit policy file: failed to read file path \""

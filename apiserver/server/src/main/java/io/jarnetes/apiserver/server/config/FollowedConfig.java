@@ -3,8 +3,8 @@ package io.jarnetes.apiserver.server.config;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.text.GoQuote;
+import io.jarnetes.text.SavedText;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -49,7 +49,7 @@ public final class FollowedConfig<T> implements Supplier<T>, AutoCloseable {
         this.file = file;
         this.what = what;
         this.maker = maker;
-        this.text = Files.readAllBytes(file);
+        this.text = SavedText.readAsUtf8(file);
         if (text.length == 0) {
             throw new IllegalArgumentException(failure("empty config data"));
         }
@@ -96,7 +96,7 @@ public final class FollowedConfig<T> implements Supplier<T>, AutoCloseable {
 
     void check(Log log) {
         try {
-            byte[] now = Files.readAllBytes(file);
+            byte[] now = SavedText.readAsUtf8(file);
             boolean retry = !lastFailure.isEmpty() && ++checks % CHECKS_UNTIL_RETRY == 0;
             if (retry || !Arrays.equals(now, text)) {
                 text = now;

@@ -5,11 +5,12 @@ import io.jarnetes.base.yaml.Yaml;
 import io.jarnetes.base.yaml.YamlException;
 import io.jarnetes.etcd.server.config.BootException;
 import io.jarnetes.etcd.server.program.ConfigKeys.Key;
+import io.jarnetes.text.SavedText;
 import io.jarnetes.text.flags.FlagException;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.nio.file.Files;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -220,7 +221,7 @@ final class ConfigFile {
 
     private static Map<String, @Nullable Object> read(Path file) {
         try {
-            Object tree = Yaml.values(Yaml.text(Files.readAllBytes(file)));
+            Object tree = Yaml.values(SavedText.read(file));
             if (tree instanceof Map<?, ?> map) {
                 return entries(map);
             }
@@ -232,8 +233,10 @@ final class ConfigFile {
             throw new BootException("error converting YAML to JSON: " + e.getMessage(), e);
         } catch (NoSuchFileException e) {
             throw new BootException("open " + file + ": no such file or directory", e);
+        } catch (AccessDeniedException e) {
+            throw new BootException("open " + file + ": permission denied", e);
         } catch (IOException e) {
-            throw new BootException("open " + file + ": " + e.getMessage(), e);
+            throw new BootException(String.valueOf(e.getMessage()), e);
         }
     }
 }

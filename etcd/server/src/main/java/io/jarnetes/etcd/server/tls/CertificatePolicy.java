@@ -3,11 +3,11 @@ package io.jarnetes.etcd.server.tls;
 import io.jarnetes.base.tls.Subjects;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.etcd.server.config.EtcdConfig.Admission;
+import io.jarnetes.text.SavedText;
 import io.jarnetes.text.pem.Pem;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CRLException;
 import java.security.cert.CertificateException;
@@ -78,7 +78,7 @@ public final class CertificatePolicy extends X509ExtendedTrustManager {
     /** The serial numbers in a revocation list. */
     public static Set<BigInteger> revoked(Path list)
             throws IOException, CRLException, CertificateException {
-        X509CRL crl = Pem.revocations(Files.readAllBytes(list));
+        X509CRL crl = Pem.revocations(SavedText.bytes(list));
         Set<BigInteger> serials = new HashSet<>();
         if (crl.getRevokedCertificates() != null) {
             for (X509CRLEntry entry : crl.getRevokedCertificates()) {

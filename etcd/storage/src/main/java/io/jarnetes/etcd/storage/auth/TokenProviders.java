@@ -1,8 +1,8 @@
 package io.jarnetes.etcd.storage.auth;
 
 import io.jarnetes.text.GoDuration;
+import io.jarnetes.text.SavedText;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -82,7 +82,7 @@ public final class TokenProviders {
     }
 
     private static byte @Nullable [] file(@Nullable String name) throws IOException {
-        return name == null || name.isEmpty() ? null : Files.readAllBytes(Path.of(name));
+        return name == null || name.isEmpty() ? null : SavedText.bytes(Path.of(name));
     }
 
     /** Parses a duration in Go's notation, such as 10m, 1h30m or 1.5s, into milliseconds. */

@@ -15,9 +15,8 @@ import io.jarnetes.apiserver.schema.defaults.Defaults;
 import io.jarnetes.apiserver.server.storage.encryption.EncryptionConfig;
 import io.jarnetes.apiserver.server.storage.encryption.ProviderChain;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
-import io.jarnetes.base.yaml.Yaml;
-import io.jarnetes.base.yaml.YamlException;
 import io.jarnetes.text.GoQuote;
+import io.jarnetes.text.SavedText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -140,8 +139,8 @@ public final class StoredValues {
     private static ProviderChain keysIn(Path config) throws IOException {
         try {
             return EncryptionConfig.anyKey(
-                    config.toString(), Yaml.text(Files.readAllBytes(config)), new SecureRandom());
-        } catch (IllegalArgumentException | YamlException e) {
+                    config.toString(), SavedText.read(config), new SecureRandom());
+        } catch (IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
         }
     }

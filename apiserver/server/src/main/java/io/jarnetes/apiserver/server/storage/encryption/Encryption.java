@@ -2,11 +2,9 @@ package io.jarnetes.apiserver.server.storage.encryption;
 
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
-import io.jarnetes.base.yaml.Yaml;
-import io.jarnetes.base.yaml.YamlException;
+import io.jarnetes.text.SavedText;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -66,9 +64,7 @@ public final class Encryption implements AutoCloseable {
             return false;
         }
         try {
-            config = EncryptionConfig.parse(file.toString(), Yaml.text(now), random);
-        } catch (YamlException e) {
-            throw new IOException("error while parsing file: " + file + ": " + e.getMessage(), e);
+            config = EncryptionConfig.parse(file.toString(), SavedText.text(file, now), random);
         } catch (IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -80,7 +76,7 @@ public final class Encryption implements AutoCloseable {
     private static byte[] bytes(Path file) throws IOException {
         String loading = "error while parsing file: error while loading file: ";
         try {
-            byte[] bytes = Files.readAllBytes(file);
+            byte[] bytes = SavedText.bytes(file);
             if (bytes.length == 0) {
                 throw new IOException(
                         loading

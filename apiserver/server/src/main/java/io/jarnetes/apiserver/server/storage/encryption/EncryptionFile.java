@@ -7,6 +7,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +22,8 @@ final class EncryptionFile {
                     "apiserver.config.k8s.io/v1 EncryptionConfiguration",
                     // The former name in upstream's documentation, which many labs still use.
                     "v1 EncryptionConfig");
+
+    private static final Pattern LINE = Pattern.compile("yaml: (line \\d+):");
 
     private EncryptionFile() {}
 
@@ -41,8 +45,10 @@ final class EncryptionFile {
         try {
             document = Yaml.values(yaml);
         } catch (YamlException e) {
-            // The parser's message would quote the lines around the error, with their secrets.
-            throw new IllegalArgumentException("it is not valid YAML");
+            // The rest of the parser's message may quote a secret.
+            Matcher line = LINE.matcher(String.valueOf(e.getMessage()));
+            throw new IllegalArgumentException(
+                    "it is not valid YAML" + (line.lookingAt() ? " near " + line.group(1) : ""));
         }
         Map<String, @Nullable Object> root = map(document, "");
         String version = text(root.get("apiVersion"), "apiVersion");

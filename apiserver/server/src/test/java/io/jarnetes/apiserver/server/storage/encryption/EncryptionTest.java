@@ -290,10 +290,14 @@ class EncryptionTest {
                 .hasMessageContaining("the encryption provider kms is not supported yet");
         assertThatThrownBy(() -> parse("resource: []"))
                 .hasMessageEndingWith("strict decoding error: unknown field \"resource\"");
-        assertThatThrownBy(() -> EncryptionConfig.parse("f", "a: [", new SecureRandom()))
+        assertThatThrownBy(() ->
+                        EncryptionConfig.parse(
+                                "f",
+                                "keys:\n- name: k\nsecret: s\n- identity: {}\n",
+                                new SecureRandom()))
                 .hasMessage(
                         "error while parsing file: error decoding encryption provider configuration"
-                                + " file \"f\": it is not valid YAML");
+                                + " file \"f\": it is not valid YAML near line 3");
     }
 
     @Test
