@@ -120,7 +120,7 @@ class RegistryTest {
                 assertThat(each.error(OBJECT, "key", "/past/b/1", "rev", first))
                         .isEqualTo("not-found");
                 assertThat(diff(each, "/past/a/1", second))
-                        .containsExactly("@ @@ -1 +1 @@", "- red", "+ blue");
+                        .containsExactly("@ @@ -1,1 +1,1 @@", "- red", "+ blue");
                 assertThat(rows(each.get(HISTORY, "key", "/past/a/1").path("writes"), "/event"))
                         .containsExactly("created", "changed", "deleted", "created");
                 assertThat(each.get("ripple", "from", first).at("/writes/0/time").isNumber())

@@ -80,6 +80,13 @@ class InternalFormTest {
         assertThat(UnifiedDiff.of(old, old)).isEmpty();
     }
 
+    @Test
+    void textsWithTooManyChangesAreReplacedAsAWhole() {
+        assertThat(UnifiedDiff.of(numbers(1, 100_000), numbers(50_001, 150_000)))
+                .startsWith("@@ -1,100000 +1,100000 @@\n-1\n")
+                .hasLineCount(200_001);
+    }
+
     private static List<String> numbers(int from, int to) {
         List<String> lines = new ArrayList<>();
         for (int i = from; i <= to; i++) {
