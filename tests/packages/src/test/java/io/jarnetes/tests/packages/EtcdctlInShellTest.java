@@ -111,8 +111,9 @@ class EtcdctlInShellTest {
 
     @ParameterizedTest
     @CsvSource({
-        "sh -c \"kill \\$\\$\", 255, signal: terminated",
-        "sh -c \"exit 143\", 143, exit status 143",
+        "sh -c \"kill \\$\\$\", 143, exit status 143",
+        "sh -c \"exit 3\", 3, exit status 3",
+        "echo $(printf \"K\\366ln\"), 1, exec: the argument \"K\\xf6ln\" is not UTF-8",
         "/dev/null, 1, fork/exec /dev/null: permission denied"
     })
     void aLockReportsHowItsCommandEnded(String command, int status, String error) {

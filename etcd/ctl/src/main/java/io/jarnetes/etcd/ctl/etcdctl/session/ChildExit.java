@@ -3,6 +3,7 @@ package io.jarnetes.etcd.ctl.etcdctl.session;
 import io.jarnetes.etcd.ctl.text.Bytes;
 import io.jarnetes.os.Platform;
 import io.jarnetes.text.GoQuote;
+import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.util.List;
@@ -11,16 +12,13 @@ import java.util.Map;
 /**
  * The end of a program that was run for a watch event or while holding a lock.
  *
- * @param status the program's exit status
+ * @param status the program's exit status; as in a shell, 128 and the number of a signal that has
+ *     ended it
  * @param problem Go's text for a failure; empty for none
  */
 public record ChildExit(int status, String problem, boolean found) {
     /** Set by our launchers if they replace LC_ALL: "=" and its value, or empty if it had none. */
     private static final String CALLERS_LOCALE = "JARNETES_CALLERS_LC_ALL";
-
-    ChildExit(int status, String problem) {
-        this(status, problem, true);
-    }
 
     /**
      * Runs a program until it ends. It writes to this program's output. An interrupt doesn't end
@@ -31,13 +29,12 @@ public record ChildExit(int status, String problem, boolean found) {
     public static ChildExit run(Tool tool, List<String> words, Map<String, String> env) {
         tool.out().flush();
         boolean standard = tool.in() == System.in;
-        if (standard && LinuxProcess.isAvailable()) {
-            return LinuxProcess.run(
-                    words,
-                    all -> {
-                        restore(all);
-                        all.putAll(env);
-                    });
+        for (String word : words) {
+            // Java would replace the invalid bytes, so the program might get another file's name.
+            if (!Bytes.of(Bytes.text(word)).equals(word)) {
+                return new ChildExit(
+                        1, "exec: the argument " + GoQuote.ofBytes(word) + " is not UTF-8", false);
+            }
         }
         ProcessBuilder builder =
                 Platform.current().process(words.stream().map(Bytes::text).toList());
@@ -55,9 +52,10 @@ public record ChildExit(int status, String problem, boolean found) {
                 process.getInputStream().transferTo(tool.out());
                 tool.out().flush();
             }
-            return exited(process.onExit().join().exitValue());
+            int status = process.onExit().join().exitValue();
+            return new ChildExit(status, status == 0 ? "" : "exit status " + status, true);
         } catch (IOException e) {
-            return notFound(words.getFirst());
+            return notStarted(words.getFirst());
         }
     }
 
@@ -71,14 +69,17 @@ public record ChildExit(int status, String problem, boolean found) {
         }
     }
 
-    static ChildExit exited(int status) {
-        return new ChildExit(status, status == 0 ? "" : "exit status " + status);
-    }
-
-    static ChildExit notFound(String program) {
-        return new ChildExit(
-                1,
-                "exec: " + GoQuote.ofBytes(program) + ": executable file not found in $PATH",
-                false);
+    private static ChildExit notStarted(String program) {
+        if (!program.contains("/")) {
+            return new ChildExit(
+                    1,
+                    "exec: " + GoQuote.ofBytes(program) + ": executable file not found in $PATH",
+                    false);
+        }
+        String why =
+                new File(Bytes.text(program)).exists()
+                        ? "permission denied"
+                        : "no such file or directory";
+        return new ChildExit(1, "fork/exec " + program + ": " + why, true);
     }
 }
