@@ -34,7 +34,7 @@ public final class NodeProgram implements Program {
 
     private static final Pattern NODE = Pattern.compile("system:node:([a-z0-9.-]+)");
 
-    private final Flags flags = new Flags(FlagSyntax.RELAXED_PFLAG);
+    private final Flags flags = new Flags(FlagSyntax.PFLAG);
     private final Flag<List<String>> kubeconfigs =
             flags.stringArray(
                     "kubeconfig",

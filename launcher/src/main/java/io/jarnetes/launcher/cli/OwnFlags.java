@@ -29,7 +29,7 @@ public final class OwnFlags {
     static final int LAST_PORT = 65_535;
     private static final List<String> HELP = List.of("-h", "-help", "--help");
 
-    private final Flags flags = new Flags(FlagSyntax.RELAXED_PFLAG);
+    private final Flags flags = new Flags(FlagSyntax.PFLAG);
     private final Map<String, String> wanted = new HashMap<>();
     private final Map<Flag<Integer>, Range> ranges = new HashMap<>();
     private @Nullable Flag<String> dataDir;

@@ -56,7 +56,7 @@ class CommandLineTest {
                 assertThat(help.output()).startsWith("Usage:").contains("jarnetes " + name);
             }
         }
-        Commands.Result node = Commands.run(line("node").find(), "-help");
+        Commands.Result node = Commands.run(line("node").find(), "--help");
         assertThat(node.output()).startsWith("Usage: jarnetes node");
         assertThat(Commands.run(new PkiCommand(), "init", "-h").output())
                 .startsWith("Usage: jarnetes pki init --out DIR")

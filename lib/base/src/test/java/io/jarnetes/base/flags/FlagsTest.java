@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class FlagsTest {
 
-    private final Flags flags = new Flags(FlagSyntax.RELAXED_PFLAG);
+    private final Flags flags = new Flags(FlagSyntax.PFLAG);
     private final Flag<String> text = flags.string("text", "none", "A text.");
     private final Flag<Boolean> on = flags.bool("on", false, "A switch.");
     private final Flag<Integer> count = flags.integer("count", 3, "A count.");

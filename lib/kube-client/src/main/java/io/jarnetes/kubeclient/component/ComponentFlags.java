@@ -54,7 +54,7 @@ public final class ComponentFlags {
     private final String program;
     private final SortedSet<String> ignored = new TreeSet<>(VERSION_FLAGS);
     private final Map<String, List<Flag<?>>> groups = new LinkedHashMap<>();
-    private final Flags flags = new Flags(FlagSyntax.RELAXED_PFLAG);
+    private final Flags flags = new Flags(FlagSyntax.PFLAG);
     private final Flag<String> kubeconfig = string("kubeconfig", "", "Path to kubeconfig file");
     private final Flag<String> master =
             string("master", "", "The address of the Kubernetes API server");

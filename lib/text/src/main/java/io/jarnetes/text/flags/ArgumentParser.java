@@ -1,6 +1,5 @@
 package io.jarnetes.text.flags;
 
-import io.jarnetes.text.GoStrconv;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -14,8 +13,6 @@ import org.jspecify.annotations.Nullable;
 /** Parses a command line word by word. Like Go's parsers, it reports the first wrong word. */
 public final class ArgumentParser {
     private static final String END_OF_FLAGS = "--";
-    private static final String NEGATIVE_NUMBER =
-            "(?i)-(0x[0-9a-f]+|([0-9]+\\.?|[0-9]*\\.[0-9]+)(e[-+]?[0-9]+)?)";
 
     private final FlagSyntax syntax;
     private final FlagErrors errors;
@@ -147,12 +144,11 @@ public final class ArgumentParser {
     }
 
     /** The value in the text after a flag's letter; null if that is empty or holds more flags. */
-    private @Nullable String attachedValue(Option flag, String rest) {
-        if (rest.startsWith("=") && (rest.length() > 1 || relaxed())) {
+    private static @Nullable String attachedValue(Option flag, String rest) {
+        if (rest.startsWith("=") && rest.length() > 1) {
             return rest.substring(1);
         }
-        boolean isValue = flag.isSwitch() ? relaxed() && GoStrconv.isBool(rest) : !rest.isEmpty();
-        return isValue ? rest : null;
+        return flag.isSwitch() || rest.isEmpty() ? null : rest;
     }
 
     private String next(Deque<String> words, Option flag, String typed) throws FlagException {
@@ -162,16 +158,12 @@ public final class ArgumentParser {
         return words.removeFirst();
     }
 
-    private boolean isPositional(String word) {
-        return !word.startsWith("-")
-                || word.length() == 1
-                || (relaxed() && !isLong(word) && word.matches(NEGATIVE_NUMBER));
+    private static boolean isPositional(String word) {
+        return !word.startsWith("-") || word.length() == 1;
     }
 
     private boolean isLong(String word) {
-        return word.startsWith("--")
-                || syntax == FlagSyntax.GO
-                || (relaxed() && word.equals("-help") && options.containsKey("help"));
+        return word.startsWith("--") || syntax == FlagSyntax.GO;
     }
 
     private boolean takesNextWord(String word) {
@@ -193,10 +185,6 @@ public final class ArgumentParser {
     private @Nullable Option lettered(char letter) {
         String name = shorthands.get(letter);
         return name == null ? null : options.get(name);
-    }
-
-    private boolean relaxed() {
-        return syntax == FlagSyntax.RELAXED_PFLAG;
     }
 
     private static String withoutDashes(String word) {

@@ -33,12 +33,7 @@ record FlagErrors(FlagSyntax syntax) {
      * @param typed how pflag describes the word that named the flag
      */
     FlagException missingValue(String name, String typed) {
-        String shown =
-                switch (syntax) {
-                    case PFLAG -> typed;
-                    case RELAXED_PFLAG -> "--" + name;
-                    case GO -> "-" + name;
-                };
+        String shown = syntax == FlagSyntax.GO ? "-" + name : typed;
         return new FlagException(
                 Kind.MISSING_VALUE, "flag needs an argument: " + shown, "--" + name, "");
     }
@@ -50,7 +45,7 @@ record FlagErrors(FlagSyntax syntax) {
         String name = flag.name();
         String text;
         if (syntax != FlagSyntax.GO) {
-            String prefix = syntax == FlagSyntax.PFLAG && letter != null ? "-" + letter + ", " : "";
+            String prefix = letter != null ? "-" + letter + ", " : "";
             text =
                     "invalid argument \"%s\" for \"%s--%s\" flag: %s"
                             .formatted(value, prefix, name, why);

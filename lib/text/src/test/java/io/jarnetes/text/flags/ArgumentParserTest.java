@@ -42,11 +42,8 @@ class ArgumentParserTest {
                     PFLAG | -fn | flag needs an argument: 'n' in -n
                     PFLAG | ---name | bad flag syntax: ---name
                     PFLAG | --count=1 --nope | invalid argument "1" for "-c, --count" flag: refused
-                    RELAXED_PFLAG | -help -n= -ffalse | [help=true, name=, follow=false] []
-                    RELAXED_PFLAG | -5 -1.5 -1e3 -0x1 | [] [-5, -1.5, -1e3, -0x1]
-                    RELAXED_PFLAG | --name --follow of | [name=--follow] [of]
-                    RELAXED_PFLAG | -n | flag needs an argument: --name
-                    RELAXED_PFLAG | -c1 | invalid argument "1" for "--count" flag: refused
+                    PFLAG | -ffalse | unknown shorthand flag: 'a' in -alse
+                    PFLAG | --name --follow of | [name=--follow] [of]
                     GO | -name -1 a --follow | [name=-1, follow=true] [a]
                     GO | -n | flag provided but not defined: -n
                     GO | --name | flag needs an argument: -name

@@ -29,7 +29,7 @@ public final class ApiServerFlags {
     static final int LAST_PORT = 65_535;
     private static final List<String> RECONCILERS = List.of("master-count", "lease", "none");
 
-    private final Flags flags = new Flags(FlagSyntax.RELAXED_PFLAG);
+    private final Flags flags = new Flags(FlagSyntax.PFLAG);
 
     private final MissingFlags missing = new MissingFlags(flags);
     private final SharedFlags shared = new SharedFlags(flags, missing);

@@ -18,7 +18,7 @@ import java.util.List;
 
 /** {@code etcd gateway start}. */
 final class GatewayCommand implements ProxyProgram.Command {
-    private final Flags flags = new Flags(FlagSyntax.RELAXED_PFLAG);
+    private final Flags flags = new Flags(FlagSyntax.PFLAG);
     private final Flag<String> listen =
             flags.string("listen-addr", "127.0.0.1:23790", "Address that clients connect to.");
     private final Flag<Duration> retryDelay =

@@ -32,7 +32,7 @@ final class GrpcProxyCommand implements ProxyProgram.Command {
 
     private static final String OWN = "127.0.0.1:23790";
 
-    private final Flags flags = new Flags(FlagSyntax.RELAXED_PFLAG);
+    private final Flags flags = new Flags(FlagSyntax.PFLAG);
     private final Flag<String> listen =
             flags.string("listen-addr", OWN, "Address that clients connect to.");
     private final Flag<String> metricsListen =

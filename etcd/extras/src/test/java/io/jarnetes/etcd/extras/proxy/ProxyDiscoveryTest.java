@@ -29,7 +29,7 @@ class ProxyDiscoveryTest extends ProxiedMember {
     }
 
     private List<Backend> found(int port, String flag) throws Exception {
-        Flags flags = new Flags(FlagSyntax.RELAXED_PFLAG);
+        Flags flags = new Flags(FlagSyntax.PFLAG);
         Discovery discovery =
                 new Discovery(flags, flags.string("ca", dir.resolve("ca").toString(), ""));
         flags.parse(List.of(flag));
