@@ -1,8 +1,8 @@
 package io.jarnetes.net;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.jarnetes.text.Utf8;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -59,12 +59,7 @@ public final class UserHeaders {
         if (!HeaderRules.isValue(text) || !text.equals(text.trim())) {
             throw HeaderRules.invalidValue(name);
         }
-        return Map.entry(name, new String(text.getBytes(UTF_8), ISO_8859_1));
-    }
-
-    /** The text in a header's value. */
-    public static String text(String value) {
-        return new String(value.getBytes(ISO_8859_1), UTF_8);
+        return Map.entry(name, Utf8.encode(text));
     }
 
     /**
@@ -84,7 +79,7 @@ public final class UserHeaders {
                 if (HeaderRules.hasPrefix(name, prefix) && seen.add(name)) {
                     String key = unescape(name.substring(prefix.length()).toLowerCase(Locale.ROOT));
                     List<String> texts = extra.computeIfAbsent(key, _ -> new ArrayList<>());
-                    values.apply(name).forEach(value -> texts.add(text(value)));
+                    values.apply(name).forEach(value -> texts.add(Utf8.text(value)));
                 }
             }
         }

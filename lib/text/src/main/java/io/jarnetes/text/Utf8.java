@@ -8,11 +8,17 @@ import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
 
 /** Converts between text and Go's strings, which may hold any bytes: here one in each char. */
-final class Utf8 {
+public final class Utf8 {
     private Utf8() {}
 
-    static String encode(String text) {
+    /** The bytes of a text. */
+    public static String encode(String text) {
         return new String(text.getBytes(UTF_8), ISO_8859_1);
+    }
+
+    /** The text in bytes. It loses those that are invalid, so keep keys as bytes. */
+    public static String text(String bytes) {
+        return new String(bytes.getBytes(ISO_8859_1), UTF_8);
     }
 
     /** Each invalid byte becomes a lone surrogate that ends with it, which no valid text has. */

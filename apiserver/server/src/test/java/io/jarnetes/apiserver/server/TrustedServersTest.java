@@ -10,7 +10,6 @@ import io.jarnetes.base.tls.SocketTls;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.Trees;
-import io.jarnetes.net.UserHeaders;
 import io.jarnetes.net.client.RemoteRequest;
 import io.jarnetes.net.client.RemoteResponse;
 import io.jarnetes.net.client.RemoteServer;
@@ -18,6 +17,7 @@ import io.jarnetes.net.server.ResponseWriter;
 import io.jarnetes.net.server.WebRequest;
 import io.jarnetes.net.server.WebServer;
 import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.text.Utf8;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -122,7 +122,7 @@ class TrustedServersTest {
                         ? 302
                         : request.header("Upgrade").isEmpty() ? 200 : 400;
         response.start(status, List.of(Map.entry("Location", "/elsewhere")));
-        response.write(Json.bytes(Json.of("saw", UserHeaders.text(request.headers().toString()))));
+        response.write(Json.bytes(Json.of("saw", Utf8.text(request.headers().toString()))));
         response.end();
     }
 

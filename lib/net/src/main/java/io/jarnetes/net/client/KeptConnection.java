@@ -1,6 +1,7 @@
 package io.jarnetes.net.client;
 
 import io.jarnetes.base.tls.SocketTls;
+import io.jarnetes.text.Utf8;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
@@ -98,9 +99,7 @@ final class KeptConnection implements Closeable {
      * other characters is sent in UTF-8, because replacing those would give two users one name.
      */
     private static String bytes(String text) {
-        return text.chars().allMatch(c -> c <= 0xff)
-                ? text
-                : new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+        return text.chars().allMatch(c -> c <= 0xff) ? text : Utf8.encode(text);
     }
 
     ResponseReader reader() {

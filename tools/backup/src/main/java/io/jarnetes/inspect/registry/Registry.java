@@ -17,6 +17,7 @@ import io.jarnetes.inspect.values.Ref;
 import io.jarnetes.inspect.values.RegistryNames;
 import io.jarnetes.inspect.values.RegistryNames.Place;
 import io.jarnetes.inspect.values.Value;
+import io.jarnetes.text.Utf8;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -184,7 +185,7 @@ public final class Registry {
 
     private Content decode(Pair pair, BiFunction<String, byte[], Content> decoder) {
         try {
-            return decoder.apply(KeyText.decoded(pair.key()), Objects.requireNonNull(pair.value()));
+            return decoder.apply(Utf8.text(pair.key()), Objects.requireNonNull(pair.value()));
         } catch (StorageException e) {
             throw new InspectException(
                     Value.unreadable(pair, values, String.valueOf(e.getMessage())), e);

@@ -1,10 +1,8 @@
 package io.jarnetes.inspect.values;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.jarnetes.text.GoQuote;
 import io.jarnetes.text.Shell;
+import io.jarnetes.text.Utf8;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,8 +25,8 @@ public final class KeyText {
                 text.append(first).append(first == '\\' ? "\\" : "");
                 continue;
             }
-            int rune = decoded(key.substring(at, Math.min(at + 4, key.length()))).codePointAt(0);
-            String bytes = bytes(Character.toString(rune));
+            int rune = Utf8.text(key.substring(at, Math.min(at + 4, key.length()))).codePointAt(0);
+            String bytes = Utf8.encode(Character.toString(rune));
             if (GoQuote.isPrintable(rune) && key.startsWith(bytes, at)) {
                 text.appendCodePoint(rune);
                 at += bytes.length() - 1;
@@ -41,22 +39,13 @@ public final class KeyText {
 
     /** The key of a text. A backslash that begins no escape stands for itself. */
     public static String parse(String text) {
-        return ESCAPE.matcher(bytes(text))
+        return ESCAPE.matcher(Utf8.encode(text))
                 .replaceAll(escape ->
                         Matcher.quoteReplacement(
                                 escape.group(1) == null
                                         ? "\\"
                                         : Character.toString(
                                                 HexFormat.fromHexDigits(escape.group(1)))));
-    }
-
-    /** The key read as UTF-8, which loses other bytes. */
-    public static String decoded(String key) {
-        return new String(key.getBytes(ISO_8859_1), UTF_8);
-    }
-
-    private static String bytes(String text) {
-        return new String(text.getBytes(UTF_8), ISO_8859_1);
     }
 
     /** The key as one word for a shell; if it isn't printable, for bash and zsh. */

@@ -6,6 +6,7 @@ import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues.Content;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import io.jarnetes.etcd.ctl.reader.Pair;
+import io.jarnetes.text.Utf8;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +50,7 @@ public record Value(
             return of(pair.key(), new Content("text", null, stored, false));
         }
         try {
-            return of(pair.key(), values.read(KeyText.decoded(pair.key()), stored));
+            return of(pair.key(), values.read(Utf8.text(pair.key()), stored));
         } catch (StorageException e) {
             // A decoder's message may quote the value.
             String problem =
@@ -104,7 +105,7 @@ public record Value(
     public static String unreadable(Pair pair, StoredValues values, String why) {
         String key = KeyText.of(pair.key());
         try {
-            values.decrypt(KeyText.decoded(pair.key()), Objects.requireNonNull(pair.value()));
+            values.decrypt(Utf8.text(pair.key()), Objects.requireNonNull(pair.value()));
             return key + " can't be read: " + why;
         } catch (StorageException e) {
             return key + " is " + e.getMessage();

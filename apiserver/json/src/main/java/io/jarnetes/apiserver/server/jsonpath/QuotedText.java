@@ -1,9 +1,7 @@
 package io.jarnetes.apiserver.server.jsonpath;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.jarnetes.text.GoQuote;
-import java.nio.charset.StandardCharsets;
+import io.jarnetes.text.Utf8;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -28,13 +26,7 @@ public final class QuotedText {
                                     case "\"" -> Matcher.quoteReplacement("\\\"");
                                     default -> "$0";
                                 });
-        String bytes =
-                GoQuote.unquote(
-                        '"'
-                                + new String(escaped.getBytes(UTF_8), StandardCharsets.ISO_8859_1)
-                                + '"');
-        return bytes == null
-                ? null
-                : new String(bytes.getBytes(StandardCharsets.ISO_8859_1), UTF_8);
+        String bytes = GoQuote.unquote('"' + Utf8.encode(escaped) + '"');
+        return bytes == null ? null : Utf8.text(bytes);
     }
 }

@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.authentication;
 
-import io.jarnetes.net.UserHeaders;
+import io.jarnetes.text.Utf8;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.function.Function;
@@ -36,7 +36,7 @@ public record AuthenticationRequest(
 
     /** The bearer token of the Authorization header, or an empty text. */
     public String bearerToken() {
-        return bearerToken(UserHeaders.text(header("authorization")));
+        return bearerToken(Utf8.text(header("authorization")));
     }
 
     /** The bearer token in a value of that header, or an empty text. */

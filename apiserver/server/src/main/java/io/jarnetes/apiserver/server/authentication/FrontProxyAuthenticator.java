@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.authentication;
 import io.jarnetes.base.tls.Subjects;
 import io.jarnetes.net.HeaderRules;
 import io.jarnetes.net.UserHeaders;
+import io.jarnetes.text.Utf8;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -59,7 +60,7 @@ public final class FrontProxyAuthenticator implements Authenticator {
                 settings.groupHeaders.stream()
                         .flatMap(header -> request.headers().apply(header).stream())
                         .filter(group -> !group.isEmpty())
-                        .map(UserHeaders::text)
+                        .map(Utf8::text)
                         .toList();
         Map<String, List<String>> extra =
                 UserHeaders.extra(
@@ -98,7 +99,7 @@ public final class FrontProxyAuthenticator implements Authenticator {
         for (String header : headers) {
             String value = request.header(header);
             if (!value.isEmpty()) {
-                return UserHeaders.text(value);
+                return Utf8.text(value);
             }
         }
         return "";

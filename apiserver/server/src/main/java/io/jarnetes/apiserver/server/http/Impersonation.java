@@ -8,6 +8,7 @@ import io.jarnetes.apiserver.server.authorization.ImpersonationMode;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.net.UserHeaders;
 import io.jarnetes.text.GoQuote;
+import io.jarnetes.text.Utf8;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -93,7 +94,7 @@ final class Impersonation {
     private static @Nullable UserInfo wanted(HttpHeaders headers) {
         String name = text(headers.get(USER));
         String uid = text(headers.get(UID));
-        List<String> groups = headers.getAll(GROUP).stream().map(UserHeaders::text).toList();
+        List<String> groups = headers.getAll(GROUP).stream().map(Utf8::text).toList();
         Map<String, List<String>> extra =
                 UserHeaders.extra(List.of(EXTRA_PREFIX), headers.names(), headers::getAll);
         if (!name.isEmpty()) {
@@ -131,6 +132,6 @@ final class Impersonation {
     }
 
     private static String text(@Nullable String value) {
-        return value == null ? "" : UserHeaders.text(value);
+        return value == null ? "" : Utf8.text(value);
     }
 }

@@ -1,9 +1,9 @@
 package io.jarnetes.etcd.ctl.text;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
+import io.jarnetes.text.Utf8;
 
 /** Strings that stand for bytes, as Go's do: each char is one byte. */
 public final class Bytes {
@@ -11,7 +11,7 @@ public final class Bytes {
 
     /** The bytes of a text in UTF-8. */
     public static String of(String text) {
-        return isAscii(text) ? text : new String(text.getBytes(UTF_8), ISO_8859_1);
+        return Utf8.encode(text);
     }
 
     public static String of(ByteString bytes) {
@@ -20,20 +20,11 @@ public final class Bytes {
 
     /** Decodes the bytes as UTF-8, for names of files and users. */
     public static String text(String bytes) {
-        return isAscii(bytes) ? bytes : new String(bytes.getBytes(ISO_8859_1), UTF_8);
+        return Utf8.text(bytes);
     }
 
     /** The bytes themselves. */
     public static ByteString raw(String bytes) {
         return ByteString.copyFrom(bytes, ISO_8859_1);
-    }
-
-    private static boolean isAscii(String text) {
-        for (int i = 0; i < text.length(); i++) {
-            if (text.charAt(i) >= 0x80) {
-                return false;
-            }
-        }
-        return true;
     }
 }

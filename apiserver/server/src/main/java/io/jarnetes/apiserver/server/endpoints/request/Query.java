@@ -7,6 +7,7 @@ import io.jarnetes.apiserver.server.registry.FieldValidation;
 import io.jarnetes.apiserver.server.registry.ListOptions;
 import io.jarnetes.text.GoQuote;
 import io.jarnetes.text.GoStrconv;
+import io.jarnetes.text.Utf8;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -150,8 +151,7 @@ public final class Query {
 
     /** Leaves out what the name of a manager may not have. A header has a char for each byte. */
     private static String asManager(String header) {
-        String text =
-                new String(header.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+        String text = Utf8.text(header);
         StringBuilder name = new StringBuilder();
         int bytes = 0;
         for (int at = 0; at < text.length(); at = text.offsetByCodePoints(at, 1)) {
