@@ -12,9 +12,9 @@ import java.util.logging.LogRecord;
 import java.util.logging.SimpleFormatter;
 
 /**
- * Logs what libraries such as gRPC log by java.util.logging, as {@link LibraryLogs} does for the
- * others: only warnings and errors, one JSON line each, without the stack traces that gRPC writes
- * into its messages.
+ * Logs what libraries log by java.util.logging, or by SLF4J, which passes it on: only warnings and
+ * errors, one JSON line each, without the stack traces that gRPC writes into its messages. Our own
+ * code gets a {@link Log} instead.
  */
 public final class JavaLogs extends Handler {
 
