@@ -1,14 +1,15 @@
 package io.jarnetes.base;
 
+import com.google.common.base.Throwables;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import com.google.common.util.concurrent.ExecutionError;
+import com.google.common.util.concurrent.UncheckedExecutionException;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A cache whose entries expire. When it is full, the least recently used ones are dropped. If
@@ -20,16 +21,7 @@ public final class TimedCache<K, V> {
 
     private final Function<V, Duration> lifetime;
     private final LongSupplier nanos;
-    private final Map<K, Kept<V>> kept =
-            new LinkedHashMap<>(16, 0.75f, true) {
-                private static final long serialVersionUID = 1;
-
-                @Override
-                protected boolean removeEldestEntry(Map.Entry<K, Kept<V>> eldest) {
-                    return size() > SIZE;
-                }
-            };
-    private final Map<K, CompletableFuture<V>> asked = new HashMap<>();
+    private final Cache<K, Kept<V>> kept = CacheBuilder.newBuilder().maximumSize(SIZE).build();
 
     private record Kept<V>(V value, long until) {}
 
@@ -40,7 +32,7 @@ public final class TimedCache<K, V> {
     }
 
     /**
-     * @param lifetime how long a value is kept; zero to return it without keeping it
+     * @param lifetime how long a value is kept; zero to load it again for each call
      * @param nanos the clock, such as {@link System#nanoTime}
      */
     public TimedCache(Function<V, Duration> lifetime, LongSupplier nanos) {
@@ -54,58 +46,20 @@ public final class TimedCache<K, V> {
      * @throws E when the loader fails, which may have run on another thread
      */
     public <E extends Exception> V get(K key, Class<E> failure, Loader<V, E> loader) throws E {
-        CompletableFuture<V> mine = new CompletableFuture<>();
-        CompletableFuture<V> other;
-        synchronized (this) {
-            V known = known(key);
-            if (known != null) {
-                return known;
-            }
-            other = asked.putIfAbsent(key, mine);
-        }
-        if (other != null) {
-            try {
-                return other.join();
-            } catch (CompletionException e) {
-                if (failure.isInstance(e.getCause())) {
-                    throw failure.cast(e.getCause());
-                }
-                throw e;
-            }
+        // Guava has only one lifetime for all entries.
+        Kept<V> old = kept.getIfPresent(key);
+        if (old != null && old.until - nanos.getAsLong() <= 0) {
+            kept.asMap().remove(key, old);
         }
         try {
-            V value = loader.load();
-            synchronized (this) {
-                Duration good = lifetime.apply(value);
-                if (good.isPositive()) {
-                    kept.put(key, new Kept<>(value, nanos.getAsLong() + good.toNanos()));
-                }
-            }
-            mine.complete(value);
-            return value;
-        } catch (Exception e) {
-            mine.completeExceptionally(e);
-            throw e;
-        } finally {
-            synchronized (this) {
-                asked.remove(key);
-            }
-            // After an Error, too, no thread may be left waiting. If the future is complete
-            // already, this does nothing.
-            mine.completeExceptionally(
-                    new IllegalStateException("the thread that was loading the value failed"));
+            return kept.get(key, () -> keep(loader.load())).value;
+        } catch (ExecutionException | UncheckedExecutionException | ExecutionError e) {
+            Throwables.throwIfUnchecked(Objects.requireNonNull(e.getCause()));
+            throw failure.cast(e.getCause());
         }
     }
 
-    private @Nullable V known(K key) {
-        Kept<V> found = kept.get(key);
-        if (found == null) {
-            return null;
-        }
-        if (found.until - nanos.getAsLong() <= 0) {
-            kept.remove(key);
-            return null;
-        }
-        return found.value;
+    private Kept<V> keep(V value) {
+        return new Kept<>(value, nanos.getAsLong() + lifetime.apply(value).toNanos());
     }
 }
