@@ -37,6 +37,10 @@
       <artifactId>etcd-rpc</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.apache.httpcomponents.core5</groupId>
+      <artifactId>httpcore5-h2</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.jarnetes</groupId>
       <artifactId>etcd-server</artifactId>
       <scope>test</scope>

@@ -44,7 +44,7 @@ final class EtcdctlRehearsal {
     public static void main(String[] args) throws ClassNotFoundException {
         play(args[0], args.length == 1 ? "" : args[1], System.out, System.err);
         // Only upstream's members compress their headers, so this class isn't loaded otherwise.
-        Class.forName("io.jarnetes.etcd.ctl.rpc.Huffman");
+        Class.forName("org.apache.hc.core5.http2.hpack.Huffman");
         // Also trains the launcher's part of a start, which ends the process.
         Launcher.exitAfter(List.of("etcdctl", "version"));
     }

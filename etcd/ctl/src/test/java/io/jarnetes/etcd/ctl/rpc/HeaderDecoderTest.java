@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.tests.support.RandomInput;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.DefaultHttp2HeadersEncoder;
+import io.netty.handler.codec.http2.Http2HeadersEncoder;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
@@ -47,6 +53,21 @@ class HeaderDecoderTest {
     void anUnknownTableIndexIsRefused() {
         assertThatThrownBy(() -> decoder.decode(hex("be")))
                 .isInstanceOf(IOException.class)
-                .hasMessage("http2: there is no header 62");
+                .hasMessageStartingWith("http2: invalid headers: ");
+    }
+
+    @Test
+    void decodesEveryByteAsNettyCompressesIt() throws Exception {
+        try (DefaultHttp2HeadersEncoder encoder =
+                new DefaultHttp2HeadersEncoder(Http2HeadersEncoder.NEVER_SENSITIVE, false, 64, 0)) {
+            for (char symbol = 0; symbol < 256; symbol++) {
+                // Netty compresses only a text that becomes shorter.
+                String value = "0".repeat(20) + symbol + "0";
+                ByteBuf block = Unpooled.buffer();
+                encoder.encodeHeaders(1, new DefaultHttp2Headers(false).add("a", value), block);
+                assertThat(block.readableBytes()).isLessThan(value.length() + 4);
+                assertThat(decoder.decode(ByteBufUtil.getBytes(block))).containsEntry("a", value);
+            }
+        }
     }
 }
