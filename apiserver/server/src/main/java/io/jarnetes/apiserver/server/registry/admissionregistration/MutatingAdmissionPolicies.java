@@ -43,12 +43,12 @@ public final class MutatingAdmissionPolicies implements Strategy {
             mutations.required("mutations must contain at least one item");
         }
         mutations.items().forEach(each -> mutation(each, language));
-        spec.at("reinvocationPolicy").oneOf(List.of("IfNeeded", "Never"));
+        spec.at("reinvocationPolicy").nonEmptyOneOf(List.of("IfNeeded", "Never"));
     }
 
     private static void mutation(Field mutation, PolicyLanguage language) {
         Field type = mutation.at("patchType");
-        type.oneOf(List.of("ApplyConfiguration", "JSONPatch"));
+        type.nonEmptyOneOf(List.of("ApplyConfiguration", "JSONPatch"));
         switch (type.text()) {
             case "JSONPatch" ->
                     patch(mutation, language, "jsonPatch", "applyConfiguration", "list(JSONPatch)");

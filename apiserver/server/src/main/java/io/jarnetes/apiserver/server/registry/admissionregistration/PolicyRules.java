@@ -40,7 +40,7 @@ final class PolicyRules {
 
     /** Checks the fields that both kinds of policies have. */
     static void common(Field spec, boolean conditions) {
-        spec.at("failurePolicy").givenOneOf(List.of("Fail", "Ignore"));
+        spec.at("failurePolicy").requiredOneOf(List.of("Fail", "Ignore"));
         Field kind = spec.at("paramKind");
         if (kind.set()) {
             paramKind(kind);
@@ -96,7 +96,7 @@ final class PolicyRules {
     }
 
     private static void resources(Field match) {
-        match.at("matchPolicy").givenOneOf(List.of("Equivalent", "Exact"));
+        match.at("matchPolicy").requiredOneOf(List.of("Equivalent", "Exact"));
         for (String name : List.of("namespaceSelector", "objectSelector")) {
             Field selector = match.at(name);
             if (selector.set()) {
@@ -124,7 +124,7 @@ final class PolicyRules {
         Field rules = match.at("resourceRules");
         for (Field rule : rules.items()) {
             for (Field operation : rule.at("operations").items()) {
-                operation.called(rules.path() + ".operations").supported(CHANGES);
+                operation.called(rules.path() + ".operations").optionalOneOf(CHANGES);
             }
         }
     }
@@ -214,6 +214,6 @@ final class PolicyRules {
         } else if (name.empty()) {
             params.required("one of name or selector must be specified");
         }
-        params.at("parameterNotFoundAction").oneOf(List.of("Deny", "Allow"));
+        params.at("parameterNotFoundAction").nonEmptyOneOf(List.of("Deny", "Allow"));
     }
 }

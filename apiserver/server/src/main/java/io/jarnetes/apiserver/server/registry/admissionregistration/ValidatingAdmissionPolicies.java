@@ -109,7 +109,7 @@ public final class ValidatingAdmissionPolicies implements Strategy {
         } else if (text.contains("\n") || text.contains("\r")) {
             message.invalid("must not contain line breaks");
         }
-        validation.at("reason").supported(REASONS);
+        validation.at("reason").optionalOneOf(REASONS);
     }
 
     private static void annotation(Field annotation, String policy, PolicyLanguage language) {

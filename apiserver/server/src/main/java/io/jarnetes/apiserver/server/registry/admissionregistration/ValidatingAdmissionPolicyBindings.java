@@ -30,7 +30,7 @@ public final class ValidatingAdmissionPolicyBindings implements Strategy {
         Field actions = spec.at("validationActions");
         Set<String> seen = new HashSet<>();
         for (Field action : actions.items()) {
-            action.supported(List.of("Audit", "Deny", "Warn"));
+            action.optionalOneOf(List.of("Audit", "Deny", "Warn"));
             if (!seen.add(action.text())) {
                 action.duplicate();
             }

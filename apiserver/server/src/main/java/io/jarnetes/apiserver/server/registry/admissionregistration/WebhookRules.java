@@ -66,13 +66,13 @@ public final class WebhookRules implements Strategy {
     private static void hook(Field hook) {
         qualified(hook.at("name"));
         hook.at("rules").items().forEach(WebhookRules::rule);
-        hook.at("failurePolicy").supported(List.of("Fail", "Ignore"));
-        hook.at("matchPolicy").supported(List.of("Equivalent", "Exact"));
+        hook.at("failurePolicy").optionalOneOf(List.of("Fail", "Ignore"));
+        hook.at("matchPolicy").optionalOneOf(List.of("Equivalent", "Exact"));
         Field effects = hook.at("sideEffects");
         if (!effects.set()) {
             effects.required("must specify one of " + String.join(", ", NO_EFFECTS));
         }
-        effects.supported(NO_EFFECTS);
+        effects.optionalOneOf(NO_EFFECTS);
         Field timeout = hook.at("timeoutSeconds");
         if (timeout.set() && (timeout.number() < 1 || timeout.number() > MAX_SECONDS)) {
             timeout.invalid("the timeout value must be between 1 and " + MAX_SECONDS + " seconds");
@@ -80,7 +80,7 @@ public final class WebhookRules implements Strategy {
         for (String selector : List.of("namespaceSelector", "objectSelector")) {
             hook.at(selector).whenSet(SelectorRules::validate);
         }
-        hook.at("reinvocationPolicy").supported(List.of("IfNeeded", "Never"));
+        hook.at("reinvocationPolicy").optionalOneOf(List.of("IfNeeded", "Never"));
         client(hook.at("clientConfig"));
     }
 
@@ -102,14 +102,14 @@ public final class WebhookRules implements Strategy {
         Field operations = rule.at("operations");
         operations.needed();
         alone(operations, "operations");
-        operations.items().forEach(each -> each.supported(OPERATIONS));
+        operations.items().forEach(each -> each.optionalOneOf(OPERATIONS));
         rule.at("apiGroups").needed();
         alone(rule.at("apiGroups"), "API groups");
         rule.at("apiVersions").needed();
         alone(rule.at("apiVersions"), "API versions");
         rule.at("apiVersions").items().forEach(Field::needed);
         resources(rule.at("resources"));
-        rule.at("scope").supported(SCOPES);
+        rule.at("scope").optionalOneOf(SCOPES);
     }
 
     /** A star includes everything, so it must be the only value. */

@@ -26,7 +26,7 @@ final class ConversionRules {
         if (!strategy.text().equals("None") && spec.at("preserveUnknownFields").flag()) {
             strategy.invalidText("must be None if spec.preserveUnknownFields is true");
         }
-        strategy.oneOf(STRATEGIES);
+        strategy.nonEmptyOneOf(STRATEGIES);
         Field client = client(spec);
         Field reviews =
                 conversion.at("webhook").called(conversion.path()).at("conversionReviewVersions");

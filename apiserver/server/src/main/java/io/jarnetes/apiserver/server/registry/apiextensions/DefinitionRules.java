@@ -66,7 +66,7 @@ final class DefinitionRules {
     private static void spec(Field spec, SchemaRules schemas) {
         VersionParts parts = new VersionParts(spec, schemas);
         group(spec.at("group"));
-        spec.at("scope").oneOf(List.of("Cluster", "Namespaced"));
+        spec.at("scope").nonEmptyOneOf(List.of("Cluster", "Namespaced"));
         schemasExist(spec);
         parts.checkOwn();
         versions(spec);

@@ -21,7 +21,7 @@ record ListKeywords(Field schema) {
         Field items = schema.at("items");
         if (Keywords.has(schema, LIST_TYPE)) {
             Keywords.require(schema.at("type"), "array", LIST_TYPE + " is specified");
-            schema.at(LIST_TYPE).is(TYPES);
+            schema.at(LIST_TYPE).alwaysOneOf(TYPES);
         }
         if (type.equals("set") && schema.at("type").text().equals("array")) {
             set(items);

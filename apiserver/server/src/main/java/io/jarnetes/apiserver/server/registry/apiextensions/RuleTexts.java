@@ -20,7 +20,7 @@ final class RuleTexts {
     static void check(Field schema) {
         for (Field rule : schema.at(Keywords.RULES).items()) {
             texts(rule);
-            rule.at("reason").supported(REASONS);
+            rule.at("reason").optionalOneOf(REASONS);
             fieldPath(rule.at("fieldPath"), schema.value());
         }
     }

@@ -77,7 +77,7 @@ final class SchemaKeywords {
         }
         if (Keywords.has(schema, Keywords.MAP_TYPE)) {
             Keywords.require(schema.at("type"), "object", Keywords.MAP_TYPE + " is specified");
-            schema.at(Keywords.MAP_TYPE).is(MAP_TYPES);
+            schema.at(Keywords.MAP_TYPE).alwaysOneOf(MAP_TYPES);
         }
         new ListKeywords(schema).check();
         RuleTexts.check(schema);
@@ -98,7 +98,7 @@ final class SchemaKeywords {
     private static void typeAndDefault(Field schema, Place place) {
         Field type = schema.at("type");
         if (!type.empty()) {
-            type.is(TYPES);
+            type.alwaysOneOf(TYPES);
         }
         if (!place.noDefaults.isEmpty()) {
             schema.at("default").forbiddenIfSet("must not be set " + place.noDefaults);

@@ -113,7 +113,7 @@ public final class ApiServices implements Strategy {
     @Override
     public void validateStatusUpdate(Field service, ObjectNode old) {
         for (Field condition : service.at("status").at("conditions").items()) {
-            condition.at("status").is(List.of("True", "False", "Unknown"));
+            condition.at("status").alwaysOneOf(List.of("True", "False", "Unknown"));
         }
     }
 }

@@ -120,7 +120,7 @@ public final class StatefulSets implements Strategy {
 
     private static void retention(Field policy) {
         for (String when : List.of("whenDeleted", "whenScaled")) {
-            policy.at(when).is(List.of("Retain", "Delete"));
+            policy.at(when).alwaysOneOf(List.of("Retain", "Delete"));
         }
     }
 

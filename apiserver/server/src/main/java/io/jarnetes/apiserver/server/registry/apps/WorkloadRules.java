@@ -62,7 +62,7 @@ final class WorkloadRules {
         Field pod = template.at("spec");
         // The rules of Pods have reported an unknown policy.
         if (List.of("OnFailure", "Never").contains(pod.at("restartPolicy").text())) {
-            pod.at("restartPolicy").is(List.of("Always"));
+            pod.at("restartPolicy").alwaysOneOf(List.of("Always"));
         }
         pod.at("activeDeadlineSeconds")
                 .forbiddenIfSet("activeDeadlineSeconds in " + kind + " is not Supported");

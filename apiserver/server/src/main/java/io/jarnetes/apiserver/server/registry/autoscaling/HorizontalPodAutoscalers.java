@@ -77,7 +77,7 @@ public final class HorizontalPodAutoscalers implements Strategy {
         if (type.empty()) {
             type.required("must specify a metric source type");
         }
-        type.is(METRICS);
+        type.alwaysOneOf(METRICS);
         String expected =
                 METRICS.contains(type.text())
                         ? Character.toLowerCase(type.text().charAt(0)) + type.text().substring(1)
@@ -90,7 +90,7 @@ public final class HorizontalPodAutoscalers implements Strategy {
             metric.at(expected).required("must populate information for the given metric source");
         }
         // Upstream checks this twice, so the error appears twice.
-        type.is(METRICS);
+        type.alwaysOneOf(METRICS);
         for (String source : present) {
             if (present.size() > 1 && !source.equals(expected)) {
                 metric.at(source).forbidden("must populate the given metric source only");
@@ -192,7 +192,7 @@ public final class HorizontalPodAutoscalers implements Strategy {
         } else if (window.number() > MAX_WINDOW_SECONDS) {
             window.invalid("must be less than or equal to " + MAX_WINDOW_SECONDS);
         }
-        rules.at("selectPolicy").supported(List.of("Disabled", "Max", "Min"));
+        rules.at("selectPolicy").optionalOneOf(List.of("Disabled", "Max", "Min"));
         if (rules.at("policies").empty()) {
             rules.at("policies").required("must specify at least one Policy");
         }
@@ -204,7 +204,7 @@ public final class HorizontalPodAutoscalers implements Strategy {
     }
 
     private static void policy(Field policy) {
-        policy.at("type").is(List.of("Percent", "Pods"));
+        policy.at("type").alwaysOneOf(List.of("Percent", "Pods"));
         Field period = policy.at("periodSeconds");
         for (Field number : List.of(policy.at("value"), period)) {
             if (number.number() <= 0) {

@@ -41,7 +41,7 @@ public final class CronJobs implements Strategy {
         schedule(spec.at("schedule"));
         spec.at("startingDeadlineSeconds").nonNegative();
         spec.at("timeZone").whenSet(CronJobs::timeZone);
-        spec.at("concurrencyPolicy").oneOf(POLICIES);
+        spec.at("concurrencyPolicy").nonEmptyOneOf(POLICIES);
         jobs.validateTemplate(spec.at("jobTemplate").at("spec"));
         spec.at("successfulJobsHistoryLimit").nonNegative();
         spec.at("failedJobsHistoryLimit").nonNegative();

@@ -93,7 +93,7 @@ final class JobPolicies {
         }
     }
 
-    /** Like {@link Field#oneOf}, but the error for a missing value lists the values too. */
+    /** Like {@link Field#nonEmptyOneOf}, but the error for a missing value lists the values too. */
     private static void oneOf(Field field, List<String> allowed) {
         if (field.empty()) {
             // Upstream prints the list as Go does: quoted, without commas.
@@ -102,7 +102,7 @@ final class JobPolicies {
                             .map(GoQuote::of)
                             .collect(Collectors.joining(" ", "valid values: [", "]")));
         } else {
-            field.supported(allowed);
+            field.optionalOneOf(allowed);
         }
     }
 

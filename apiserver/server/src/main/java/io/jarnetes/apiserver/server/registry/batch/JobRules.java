@@ -49,7 +49,7 @@ final class JobRules {
         }
         spec.at("managedBy").whenSet(JobRules::managedBy);
         Field mode = spec.at("completionMode");
-        mode.supported(MODES);
+        mode.optionalOneOf(MODES);
         if (isIndexed(spec)) {
             indexed(spec);
         } else if (!mode.set() || mode.text().equals("NonIndexed")) {
@@ -202,7 +202,8 @@ final class JobRules {
         } else if (success.set()) {
             success.invalidAs("SuccessPolicy", "requires indexed completion mode");
         }
-        spec.at("podReplacementPolicy").supported(failurePolicy ? List.of("Failed") : REPLACEMENTS);
+        spec.at("podReplacementPolicy")
+                .optionalOneOf(failurePolicy ? List.of("Failed") : REPLACEMENTS);
     }
 
     private static void restartPolicy(Field spec) {
@@ -212,7 +213,7 @@ final class JobRules {
         } else if (policy.text().equals("OnFailure") && spec.at("podFailurePolicy").set()) {
             policy.invalid("only \"Never\" is supported when podFailurePolicy is specified");
         } else {
-            policy.supported(List.of("OnFailure", "Never"));
+            policy.optionalOneOf(List.of("OnFailure", "Never"));
         }
     }
 }

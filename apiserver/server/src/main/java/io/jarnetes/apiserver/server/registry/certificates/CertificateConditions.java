@@ -136,7 +136,7 @@ final class CertificateConditions {
         for (Field condition : conditions.items()) {
             String type = condition.at("type").text();
             condition.at("type").needed();
-            condition.at("status").oneOf(FINAL.contains(type) ? List.of("True") : STATUSES);
+            condition.at("status").nonEmptyOneOf(FINAL.contains(type) ? List.of("True") : STATUSES);
             boolean decided =
                     DECISIONS.stream().anyMatch(each -> !each.equals(type) && seen.contains(each));
             if (DECISIONS.contains(type) && decided) {

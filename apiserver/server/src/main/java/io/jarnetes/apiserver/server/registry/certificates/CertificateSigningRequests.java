@@ -98,7 +98,7 @@ public final class CertificateSigningRequests implements Strategy {
         }
         Field usages = spec.at("usages");
         usages.needed();
-        usages.items().forEach(usage -> usage.is(USAGES));
+        usages.items().forEach(usage -> usage.alwaysOneOf(USAGES));
         Set<String> seen = new HashSet<>();
         usages.items().forEach(usage -> usage.unique(seen));
         Field signer = spec.at("signerName");

@@ -131,13 +131,13 @@ public final class PodCertificateRequests implements Strategy {
             // Upstream's path has a dot before the index here.
             Field condition = conditions.item(i).called(conditions.path() + ".[" + i + "]");
             Field type = condition.at("type");
-            type.is(OUTCOMES);
+            type.alwaysOneOf(OUTCOMES);
             if (OUTCOMES.contains(type.text())) {
                 if (++outcomes > 1) {
                     type.invalid(
                             "There may be at most one condition with type \"Issued\", \"Denied\", or \"Failed\"");
                 }
-                condition.at("status").is(List.of("True"));
+                condition.at("status").alwaysOneOf(List.of("True"));
             }
         }
         ConditionRules.validate(conditions);

@@ -43,7 +43,7 @@ public final class Leases implements Strategy {
         if (name.text().contains("/")) {
             name.follows(NameRules::qualifiedName);
         } else {
-            name.is(List.of(OLDEST_EMULATION_VERSION));
+            name.alwaysOneOf(List.of(OLDEST_EMULATION_VERSION));
         }
     }
 }

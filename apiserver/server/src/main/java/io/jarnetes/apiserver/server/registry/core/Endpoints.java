@@ -57,7 +57,7 @@ public final class Endpoints implements Strategy {
         }
         port.at("name").unlessEmpty(NameRules::dns1123Label);
         port.at("port").port();
-        port.at("protocol").oneOf(PROTOCOLS);
+        port.at("protocol").nonEmptyOneOf(PROTOCOLS);
         port.at("appProtocol").ifSet(NameRules::qualifiedName);
     }
 

@@ -117,7 +117,7 @@ public final class Nodes implements Strategy {
             if (!complaints.isEmpty()) {
                 taint.at("value").invalid(String.join(";", complaints));
             }
-            taint.at("effect").oneOf(EFFECTS);
+            taint.at("effect").nonEmptyOneOf(EFFECTS);
             if (!seen.add(List.of(taint.at("key").text(), taint.at("effect").text()))) {
                 taint.duplicate(
                         InternalForm.of("Taint", taint.value()),

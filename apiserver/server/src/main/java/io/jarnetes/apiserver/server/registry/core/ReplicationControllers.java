@@ -57,7 +57,7 @@ public final class ReplicationControllers implements Strategy {
         }
         pods.validateTemplate(template);
         Field pod = template.at("spec");
-        pod.at("restartPolicy").supported(List.of("Always"));
+        pod.at("restartPolicy").optionalOneOf(List.of("Always"));
         pod.at("activeDeadlineSeconds")
                 .forbiddenIfSet("activeDeadlineSeconds in ReplicationController is not Supported");
     }

@@ -49,7 +49,7 @@ public final class EndpointSlices implements Strategy {
     }
 
     private static void typeAndPorts(Field slice) {
-        slice.at("addressType").oneOf(List.of("FQDN", "IPv4", "IPv6"));
+        slice.at("addressType").nonEmptyOneOf(List.of("FQDN", "IPv4", "IPv6"));
         if (!slice.at("ports").maxItems(MAX_PORTS)) {
             return;
         }
@@ -57,7 +57,7 @@ public final class EndpointSlices implements Strategy {
         for (Field port : slice.at("ports").items()) {
             port.at("name").unlessEmpty(NameRules::dns1123Label);
             port.at("name").unique(names);
-            port.at("protocol").givenOneOf(Endpoints.PROTOCOLS);
+            port.at("protocol").requiredOneOf(Endpoints.PROTOCOLS);
             port.at("appProtocol").ifSet(NameRules::qualifiedName);
         }
     }

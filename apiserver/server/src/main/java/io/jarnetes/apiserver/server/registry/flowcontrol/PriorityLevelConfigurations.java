@@ -59,7 +59,7 @@ public final class PriorityLevelConfigurations implements Strategy {
                     limited.required("must not be empty when type is Limited");
                 }
             }
-            default -> type.oneOf(List.of("Exempt", "Limited"));
+            default -> type.nonEmptyOneOf(List.of("Exempt", "Limited"));
         }
         FlowDefaults.validate(
                 "prioritylevelconfigurations", "PriorityLevelConfigurationSpec", level);
@@ -101,7 +101,7 @@ public final class PriorityLevelConfigurations implements Strategy {
                     queuing.required("must not be empty if limited.limitResponse.type is Limited");
                 }
             }
-            default -> response.at("type").oneOf(List.of("Queue", "Reject"));
+            default -> response.at("type").nonEmptyOneOf(List.of("Queue", "Reject"));
         }
         lendable(limited);
         notNegative(

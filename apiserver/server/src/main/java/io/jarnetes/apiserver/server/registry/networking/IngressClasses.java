@@ -45,7 +45,7 @@ public final class IngressClasses implements Strategy {
                 }
             }
             case "Cluster" -> namespace.forbiddenIfSet("`parameters.scope` is set to 'Cluster'");
-            default -> scope.givenOneOf(List.of("Cluster", "Namespace"));
+            default -> scope.requiredOneOf(List.of("Cluster", "Namespace"));
         }
     }
 

@@ -109,7 +109,7 @@ public final class Ingresses implements Strategy {
         switch (type.text()) {
             case "Exact", "Prefix" -> strictPath(path);
             case "ImplementationSpecific" -> path.unlessEmpty(Ingresses::absolute);
-            default -> type.supported(PATH_TYPES);
+            default -> type.optionalOneOf(PATH_TYPES);
         }
         backend(route.at("backend"));
     }

@@ -36,7 +36,7 @@ public final class NetworkPolicies implements Strategy {
         if (types.size() > TYPES.size()) {
             types.invalid("may not specify more than two policyTypes");
         } else {
-            types.items().forEach(type -> type.is(TYPES));
+            types.items().forEach(type -> type.alwaysOneOf(TYPES));
         }
     }
 
@@ -46,7 +46,7 @@ public final class NetworkPolicies implements Strategy {
     }
 
     private static void port(Field range) {
-        range.at("protocol").supported(PROTOCOLS);
+        range.at("protocol").optionalOneOf(PROTOCOLS);
         Field port = range.at("port");
         Field end = range.at("endPort");
         if (port.value().isNumber()) {

@@ -39,7 +39,8 @@ public final class PodDisruptionBudgets implements Strategy {
             IntOrPercentRules.atMostAll(share);
         }
         SelectorRules.validate(spec.at("selector"));
-        spec.at("unhealthyPodEvictionPolicy").supported(List.of("AlwaysAllow", "IfHealthyBudget"));
+        spec.at("unhealthyPodEvictionPolicy")
+                .optionalOneOf(List.of("AlwaysAllow", "IfHealthyBudget"));
     }
 
     @Override

@@ -41,8 +41,8 @@ final class RbacRules {
 
     static void roleAndSubjects(Field binding, List<String> kinds, boolean namespaced) {
         Field role = binding.at("roleRef");
-        role.at("apiGroup").is(List.of(GROUP));
-        role.at("kind").is(kinds);
+        role.at("apiGroup").alwaysOneOf(List.of(GROUP));
+        role.at("kind").alwaysOneOf(kinds);
         role.at("name").needed(name -> NameRules.pathSegment(name, false));
         binding.at("subjects").items().forEach(subject -> subject(subject, namespaced));
     }
@@ -56,14 +56,14 @@ final class RbacRules {
                     name.follows(NameRules::dns1123Subdomain);
                 }
                 if (!subject.at("apiGroup").empty()) {
-                    subject.at("apiGroup").is(List.of(""));
+                    subject.at("apiGroup").alwaysOneOf(List.of(""));
                 }
                 if (!namespaced) {
                     subject.at("namespace").needed();
                 }
             }
-            case "User", "Group" -> subject.at("apiGroup").is(List.of(GROUP));
-            default -> subject.at("kind").is(List.of("ServiceAccount", "User", "Group"));
+            case "User", "Group" -> subject.at("apiGroup").alwaysOneOf(List.of(GROUP));
+            default -> subject.at("kind").alwaysOneOf(List.of("ServiceAccount", "User", "Group"));
         }
     }
 

@@ -70,7 +70,7 @@ final class ClaimRules {
         request.at("deviceClassName").needed(NameRules::dns1123Subdomain);
         list(request.at("selectors"), MAX_ITEMS, DeviceSelectors::validate);
         Field mode = request.at("allocationMode");
-        mode.is(List.of("All", "ExactCount"));
+        mode.alwaysOneOf(List.of("All", "ExactCount"));
         if (mode.text().equals("ExactCount")) {
             DeviceParts.positive(request.at("count"));
         } else if (mode.text().equals("All") && request.at("count").number() != 0) {
@@ -83,13 +83,13 @@ final class ClaimRules {
         toleration.at("key").unlessEmpty(NameRules::qualifiedName);
         Field operator = toleration.at("operator");
         Field value = toleration.at("value");
-        operator.oneOf(List.of("Equal", "Exists"));
+        operator.nonEmptyOneOf(List.of("Equal", "Exists"));
         if (operator.text().equals("Equal")) {
             value.follows(NameRules::labelValue);
         } else if (operator.text().equals("Exists") && !value.empty()) {
             value.invalid("must be empty for operator `Exists`");
         }
-        toleration.at("effect").supported(DeviceParts.EFFECTS);
+        toleration.at("effect").optionalOneOf(DeviceParts.EFFECTS);
     }
 
     private static void constraint(Field constraint, Set<String> names) {

@@ -98,7 +98,7 @@ final class ClaimStatusRules {
                 devices.at("config"),
                 2 * MAX_ITEMS,
                 config -> {
-                    config.at("source").oneOf(List.of("FromClaim", "FromClass"));
+                    config.at("source").nonEmptyOneOf(List.of("FromClaim", "FromClass"));
                     ClaimRules.config(config, requests);
                 });
         Field nodes = allocation.at("nodeSelector");

@@ -153,7 +153,7 @@ public final class ResourceSlices implements Strategy {
     static void taint(Field taint) {
         taint.at("key").follows(NameRules::qualifiedName);
         taint.at("value").follows(NameRules::labelValue);
-        taint.at("effect").oneOf(DeviceParts.EFFECTS);
+        taint.at("effect").nonEmptyOneOf(DeviceParts.EFFECTS);
     }
 
     private static void counters(Field sets, int max, String key) {

@@ -52,7 +52,7 @@ public final class PriorityClasses implements Strategy {
                                     + HIGHEST_PRIORITY);
         }
         if (object.at("preemptionPolicy").set()) {
-            object.at("preemptionPolicy").oneOf(List.of("PreemptLowerPriority", "Never"));
+            object.at("preemptionPolicy").nonEmptyOneOf(List.of("PreemptLowerPriority", "Never"));
         }
     }
 

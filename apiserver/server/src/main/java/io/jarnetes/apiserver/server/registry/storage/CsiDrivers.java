@@ -31,11 +31,11 @@ public final class CsiDrivers implements Strategy {
     @Override
     public void validate(Field object) {
         Field spec = object.at("spec");
-        spec.at("fsGroupPolicy").supported(List.of("File", "None", "ReadWriteOnceWithFSType"));
+        spec.at("fsGroupPolicy").optionalOneOf(List.of("File", "None", "ReadWriteOnceWithFSType"));
         tokens(spec.at("tokenRequests"));
         List<String> modes = List.of("Persistent", "Ephemeral");
         for (Field mode : spec.at("volumeLifecycleModes").items()) {
-            mode.called(spec.path() + ".volumeLifecycleModes").supported(modes);
+            mode.called(spec.path() + ".volumeLifecycleModes").optionalOneOf(modes);
         }
         Field period = spec.at("nodeAllocatableUpdatePeriodSeconds");
         if (period.set() && period.number() < 10) {

@@ -32,9 +32,9 @@ public final class StorageClasses implements Strategy {
         ClassParameters.provisioner(object.at("provisioner"));
         ClassParameters.parameters(object.at("parameters"));
         if (!object.at("reclaimPolicy").empty()) {
-            object.at("reclaimPolicy").supported(List.of("Delete", "Retain"));
+            object.at("reclaimPolicy").optionalOneOf(List.of("Delete", "Retain"));
         }
-        object.at("volumeBindingMode").givenOneOf(List.of("Immediate", "WaitForFirstConsumer"));
+        object.at("volumeBindingMode").requiredOneOf(List.of("Immediate", "WaitForFirstConsumer"));
         Set<Map<String, Set<String>>> terms = new HashSet<>();
         for (Field term : object.at("allowedTopologies").items()) {
             Map<String, Set<String>> values = new HashMap<>();

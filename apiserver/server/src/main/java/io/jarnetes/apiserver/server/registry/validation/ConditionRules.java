@@ -20,7 +20,7 @@ public final class ConditionRules {
         for (Field condition : conditions.items()) {
             condition.at("type").unique(types);
             condition.at("type").follows(NameRules::qualifiedName);
-            condition.at("status").is(List.of("False", "True", "Unknown"));
+            condition.at("status").alwaysOneOf(List.of("False", "True", "Unknown"));
             if (condition.at("observedGeneration").number() < 0) {
                 condition.at("observedGeneration").invalid("must be greater than or equal to zero");
             }

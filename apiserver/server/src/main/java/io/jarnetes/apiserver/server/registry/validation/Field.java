@@ -277,27 +277,34 @@ public final class Field {
     }
 
     /** Reports a value that isn't one of these; a missing one is fine. */
-    public void supported(List<String> values) {
+    public void optionalOneOf(List<String> values) {
         if (set() && !values.contains(text())) {
             notSupported(text(), values);
         }
     }
 
-    /** Reports a text that is missing or isn't one of these. */
-    public void oneOf(List<String> values) {
+    /** Requires one of the values. An empty string counts as missing. */
+    public void nonEmptyOneOf(List<String> values) {
         if (empty()) {
             required("");
         } else {
-            supported(values);
+            optionalOneOf(values);
         }
     }
 
     /** Requires one of the values. An empty string counts as set, as in a pointer field of Go. */
-    public void givenOneOf(List<String> values) {
+    public void requiredOneOf(List<String> values) {
         if (set()) {
-            supported(values);
+            optionalOneOf(values);
         } else {
             required("");
+        }
+    }
+
+    /** Reports a missing value like any other that isn't one of these, as unsupported. */
+    public void alwaysOneOf(List<String> values) {
+        if (!values.contains(text())) {
+            notSupported(text(), values);
         }
     }
 
@@ -331,13 +338,6 @@ public final class Field {
     public void ifSet(Function<String, List<String>> rule) {
         if (set()) {
             follows(rule);
-        }
-    }
-
-    /** Like {@link #supported}, but a missing value is unsupported, too. */
-    public void is(List<String> values) {
-        if (!values.contains(text())) {
-            notSupported(text(), values);
         }
     }
 

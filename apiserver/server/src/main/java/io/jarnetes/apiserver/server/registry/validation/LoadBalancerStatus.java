@@ -33,7 +33,7 @@ public final class LoadBalancerStatus {
         if (!hasIp) {
             mode.forbiddenIfSet("may not be specified when `ip` is not set");
         } else if (mode.set()) {
-            mode.supported(MODES);
+            mode.optionalOneOf(MODES);
         } else {
             mode.required("must be specified when `ip` is set");
         }

@@ -97,13 +97,13 @@ final class ContainerRules {
     private void common(Field container) {
         container.at("name").needed(NameRules::dns1123Label);
         container.at("image").needed();
-        container.at("terminationMessagePolicy").oneOf(MESSAGES);
+        container.at("terminationMessagePolicy").nonEmptyOneOf(MESSAGES);
         ports(container.at("ports"));
         EnvRules.env(container.at("env"));
         EnvRules.envFrom(container.at("envFrom"));
         volumes.mounts(container);
         volumes.devices(container);
-        container.at("imagePullPolicy").oneOf(PULL);
+        container.at("imagePullPolicy").nonEmptyOneOf(PULL);
         ResourceRules.validate(container.at("resources"));
         PodClaims.ofContainer(container.at("resources").at("claims"), spec.value());
         RestartRules.onResize(container.at("resizePolicy"), spec.value());
@@ -137,7 +137,7 @@ final class ContainerRules {
             if (port.at("hostPort").number() != 0) {
                 port.at("hostPort").port();
             }
-            port.at("protocol").oneOf(PROTOCOLS);
+            port.at("protocol").nonEmptyOneOf(PROTOCOLS);
         }
     }
 

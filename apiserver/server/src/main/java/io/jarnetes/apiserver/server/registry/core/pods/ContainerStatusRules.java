@@ -105,7 +105,7 @@ final class ContainerStatusRules {
     private static void health(Field devices) {
         Set<String> ids = new HashSet<>();
         for (Field device : devices.items()) {
-            device.at("health").is(List.of("Healthy", "Unhealthy", "Unknown"));
+            device.at("health").alwaysOneOf(List.of("Healthy", "Unhealthy", "Unknown"));
             Field message = device.at("message");
             if (message.set() && message.empty()) {
                 message.required("must be non-empty if specified");

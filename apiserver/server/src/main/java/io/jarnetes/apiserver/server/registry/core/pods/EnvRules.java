@@ -163,7 +163,7 @@ final class EnvRules {
                     map.equals("metadata.annotations") ? key.toLowerCase(Locale.ROOT) : key;
             selector.invalid(checked, NameRules.qualifiedName(checked));
         } else if (!path.text().equals("spec.host") || !supported.contains("spec.nodeName")) {
-            path.is(supported);
+            path.alwaysOneOf(supported);
         }
     }
 
@@ -190,7 +190,7 @@ final class EnvRules {
             selector.at("containerName").required("");
         } else if (!resource.startsWith("requests.hugepages-")
                 && !resource.startsWith("limits.hugepages-")) {
-            selector.at("resource").oneOf(RESOURCES);
+            selector.at("resource").nonEmptyOneOf(RESOURCES);
         }
         Field divisor = selector.at("divisor");
         boolean cpu = resource.endsWith(".cpu");

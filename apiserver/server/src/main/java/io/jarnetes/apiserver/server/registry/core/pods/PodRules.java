@@ -95,8 +95,8 @@ public final class PodRules {
         new ContainerRules(spec, volumes, allowPrivileged).validate();
         ResourceRules.ofPod(spec);
         hostNetwork(spec, pod != null);
-        spec.at("restartPolicy").oneOf(RESTART);
-        spec.at("dnsPolicy").oneOf(DNS);
+        spec.at("restartPolicy").nonEmptyOneOf(RESTART);
+        spec.at("dnsPolicy").nonEmptyOneOf(DNS);
         MetaValidation.labels(spec.at("nodeSelector"));
         SecurityRules.pod(spec);
         spec.at("affinity").whenSet(SchedulingRules::affinity);
@@ -121,7 +121,7 @@ public final class PodRules {
     private static void classes(Field spec) {
         spec.at("priorityClassName").unlessEmpty(NameRules::dns1123Subdomain);
         spec.at("runtimeClassName").ifSet(NameRules::dns1123Subdomain);
-        spec.at("preemptionPolicy").whenSet(policy -> policy.oneOf(PREEMPTION));
+        spec.at("preemptionPolicy").whenSet(policy -> policy.nonEmptyOneOf(PREEMPTION));
         Field overhead = spec.at("overhead");
         if (overhead.set()) {
             ResourceRules.validate(

@@ -94,7 +94,7 @@ final class ProbeRules {
     private static void httpGet(Field action) {
         action.at("path").needed();
         port(action.at("port"));
-        action.at("scheme").is(SCHEMES);
+        action.at("scheme").alwaysOneOf(SCHEMES);
         Field headers = action.at("httpHeaders");
         for (Field header : headers.items()) {
             if (!HEADER.matcher(header.at("name").text()).matches()) {

@@ -26,13 +26,13 @@ final class RestartRules {
         if (!policy.set() && !rules.empty()) {
             policy.required("must specify restartPolicy when restart rules are used");
         }
-        policy.supported(RESTART);
+        policy.optionalOneOf(RESTART);
         rules.maxItems(MAX_RULES);
         for (Field rule : rules.items()) {
-            rule.at("action").is(List.of("Restart", RESTART_ALL));
+            rule.at("action").alwaysOneOf(List.of("Restart", RESTART_ALL));
             Field codes = rule.at("exitCodes");
             if (codes.set()) {
-                codes.at("operator").is(List.of("In", "NotIn"));
+                codes.at("operator").alwaysOneOf(List.of("In", "NotIn"));
                 codes.at("values").maxItems(MAX_EXIT_CODES);
             } else {
                 codes.required("must be specified");
@@ -45,9 +45,9 @@ final class RestartRules {
         for (Field policy : policies.items()) {
             policy.at("resourceName").called(policy.path()).unique(resources);
             // Upstream's errors name the list, not its item.
-            policy.at("resourceName").called(policies.path()).oneOf(RESIZABLE);
+            policy.at("resourceName").called(policies.path()).nonEmptyOneOf(RESIZABLE);
             Field restart = policy.at("restartPolicy").called(policies.path());
-            restart.oneOf(RESIZE_RESTARTS);
+            restart.nonEmptyOneOf(RESIZE_RESTARTS);
             if (Trees.text(spec, "restartPolicy").equals("Never")
                     && !restart.text().equals("NotRequired")) {
                 restart.invalid("must be 'NotRequired' when pod `restartPolicy` is 'Never'");

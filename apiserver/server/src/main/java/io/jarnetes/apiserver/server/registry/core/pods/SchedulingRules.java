@@ -78,7 +78,7 @@ final class SchedulingRules {
         }
         operator(operator, toleration.at("value").text());
         if (!effect.empty()) {
-            effect.supported(EFFECTS);
+            effect.optionalOneOf(EFFECTS);
         }
     }
 
@@ -98,7 +98,7 @@ final class SchedulingRules {
             // The feature gate for these operators is off by default.
             case "Lt", "Gt" ->
                     operator.notSupported(operator.text(), List.of("Equal", "Exists", "Lt", "Gt"));
-            default -> operator.is(List.of("Equal", "Exists"));
+            default -> operator.alwaysOneOf(List.of("Equal", "Exists"));
         }
     }
 
@@ -110,14 +110,14 @@ final class SchedulingRules {
             Field when = each.at("whenUnsatisfiable");
             positive(each.at("maxSkew"));
             topologyKey(each.at("topologyKey"));
-            when.is(WHEN_UNSATISFIABLE);
+            when.alwaysOneOf(WHEN_UNSATISFIABLE);
             if (pairs.lastIndexOf(pairs.get(i)) > i) {
                 String shown = "{" + String.join(", ", pairs.get(i)) + "}";
                 each.at("{topologyKey, whenUnsatisfiable}").duplicate(shown);
             }
             each.at("minDomains").whenSet(domains -> minDomains(domains, when.text()));
-            each.at("nodeAffinityPolicy").supported(INCLUSION);
-            each.at("nodeTaintsPolicy").supported(INCLUSION);
+            each.at("nodeAffinityPolicy").optionalOneOf(INCLUSION);
+            each.at("nodeTaintsPolicy").optionalOneOf(INCLUSION);
             LabelKeys.validate(each);
             SelectorRules.validate(each.at("labelSelector"));
         }

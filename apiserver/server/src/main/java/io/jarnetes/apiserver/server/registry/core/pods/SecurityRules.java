@@ -52,12 +52,12 @@ final class SecurityRules {
                     .invalid(true, "ShareProcessNamespace and HostPID cannot both be enabled");
         }
         sysctls(context.at("sysctls"), spec);
-        context.at("fsGroupChangePolicy").supported(FS_GROUP_POLICIES);
+        context.at("fsGroupChangePolicy").optionalOneOf(FS_GROUP_POLICIES);
         seccomp(context.at("seccompProfile"));
         WindowsOptions.validate(context.at("windowsOptions"));
         appArmor(context.at("appArmorProfile"));
-        context.at("supplementalGroupsPolicy").supported(GROUP_POLICIES);
-        context.at("seLinuxChangePolicy").supported(SE_LINUX_POLICIES);
+        context.at("supplementalGroupsPolicy").optionalOneOf(GROUP_POLICIES);
+        context.at("seLinuxChangePolicy").optionalOneOf(SE_LINUX_POLICIES);
     }
 
     /** The numeric ID of a user or group. */
@@ -120,7 +120,7 @@ final class SecurityRules {
         if (profile.set() && type.empty()) {
             type.required("type is required when " + name + " is set");
         } else {
-            type.supported(PROFILES);
+            type.optionalOneOf(PROFILES);
         }
         return type.text().equals("Localhost");
     }
@@ -132,7 +132,7 @@ final class SecurityRules {
         id(context.at("runAsUser"));
         id(context.at("runAsGroup"));
         Field procMount = context.at("procMount");
-        procMount.supported(List.of("Default", "Unmasked"));
+        procMount.optionalOneOf(List.of("Default", "Unmasked"));
         if (hostUsers && procMount.text().equals("Unmasked")) {
             procMount.invalid("`hostUsers` must be false to use `Unmasked`");
         }

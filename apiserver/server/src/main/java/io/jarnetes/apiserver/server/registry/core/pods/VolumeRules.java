@@ -131,7 +131,7 @@ final class VolumeRules {
                 if (pod != null) {
                     source.at("reference").needed();
                 }
-                source.at("pullPolicy").oneOf(ContainerRules.PULL);
+                source.at("pullPolicy").nonEmptyOneOf(ContainerRules.PULL);
             }
             default -> VolumeDrivers.ofPod(type, volume);
         }
@@ -208,13 +208,13 @@ final class VolumeRules {
 
     private static void propagation(Field mount, boolean privileged) {
         Field propagation = mount.at("mountPropagation");
-        propagation.supported(PROPAGATION);
+        propagation.optionalOneOf(PROPAGATION);
         if (propagation.text().equals("Bidirectional") && !privileged) {
             propagation.forbidden(
                     "Bidirectional mount propagation is available only to privileged containers");
         }
         Field recursive = mount.at("recursiveReadOnly");
-        recursive.supported(RECURSIVE);
+        recursive.optionalOneOf(RECURSIVE);
         if (!recursive.text().equals("Enabled") && !recursive.text().equals("IfPossible")) {
             return;
         }

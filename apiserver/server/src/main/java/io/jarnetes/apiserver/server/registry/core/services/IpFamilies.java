@@ -84,10 +84,10 @@ final class IpFamilies {
         }
         Set<String> seen = new HashSet<>();
         for (Field family : field.at("ipFamilies").items()) {
-            family.is(FAMILIES);
+            family.alwaysOneOf(FAMILIES);
             family.unique(seen);
         }
-        field.at(POLICY).is(POLICIES);
+        field.at(POLICY).alwaysOneOf(POLICIES);
         boolean none = all.indexOf("None") == 0;
         if (none && all.size() > 1) {
             ips.invalid("'None' must be the first and only value");

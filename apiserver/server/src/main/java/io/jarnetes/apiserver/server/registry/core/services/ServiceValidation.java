@@ -44,7 +44,7 @@ final class ServiceValidation {
         affinity(spec.at("sessionAffinity"), spec.at("sessionAffinityConfig"));
         MetaValidation.labels(spec.at("selector"));
         spec.at("externalIPs").items().forEach(ServiceValidation::externalIp);
-        spec.at("type").supported(TYPES);
+        spec.at("type").optionalOneOf(TYPES);
         for (Field port : spec.at("ports").items()) {
             if (type.equals("ClusterIP") && port.at("nodePort").number() != 0) {
                 port.at("nodePort").forbidden("may not be used when `type` is 'ClusterIP'");
@@ -54,7 +54,7 @@ final class ServiceValidation {
         balancer(spec, type);
         trafficPolicies(spec, type);
         healthCheck(spec);
-        spec.at("trafficDistribution").supported(DISTRIBUTIONS);
+        spec.at("trafficDistribution").optionalOneOf(DISTRIBUTIONS);
     }
 
     private static void topology(Field annotations) {
@@ -112,7 +112,7 @@ final class ServiceValidation {
             name.required("");
         }
         port.at("port").port();
-        port.at("protocol").oneOf(PROTOCOLS);
+        port.at("protocol").nonEmptyOneOf(PROTOCOLS);
         Field target = port.at("targetPort");
         if (target.value().isNumber()) {
             target.port();
@@ -135,7 +135,7 @@ final class ServiceValidation {
     }
 
     private static void affinity(Field affinity, Field config) {
-        affinity.oneOf(List.of("ClientIP", "None"));
+        affinity.nonEmptyOneOf(List.of("ClientIP", "None"));
         Field seconds = config.at("clientIP").at("timeoutSeconds");
         if (affinity.text().equals("None")) {
             config.forbiddenIfSet("must not be set when session affinity is None");
@@ -195,11 +195,11 @@ final class ServiceValidation {
         if (!policy.empty() && !ServiceFields.reachable(spec.value())) {
             policy.invalid("may only be set for externally-accessible services");
         } else if (!policy.empty() || external) {
-            policy.oneOf(TRAFFIC_POLICIES);
+            policy.nonEmptyOneOf(TRAFFIC_POLICIES);
         }
         Field internal = spec.at("internalTrafficPolicy");
         if (internal.set() || external || type.equals("ClusterIP")) {
-            internal.givenOneOf(TRAFFIC_POLICIES);
+            internal.requiredOneOf(TRAFFIC_POLICIES);
         }
     }
 

@@ -100,7 +100,7 @@ public final class PersistentVolumeClaims implements Strategy {
         }
         VolumeParts.positive(storage);
         spec.at("storageClassName").unlessEmpty(NameRules::dns1123Subdomain);
-        spec.at("volumeMode").supported(VolumeParts.MODES);
+        spec.at("volumeMode").optionalOneOf(VolumeParts.MODES);
         spec.at("dataSource").whenSet(PersistentVolumeClaims::dataSource);
         spec.at("dataSourceRef").whenSet(PersistentVolumeClaims::dataSource);
         sameSource(spec);

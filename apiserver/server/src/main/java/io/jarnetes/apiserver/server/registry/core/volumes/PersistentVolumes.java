@@ -124,7 +124,7 @@ public final class PersistentVolumes implements Strategy {
         capacity(spec.at("capacity"));
         Field reclaim = spec.at("persistentVolumeReclaimPolicy");
         if (!reclaim.empty()) {
-            reclaim.supported(RECLAIM);
+            reclaim.optionalOneOf(RECLAIM);
         }
         Field nodes = spec.at("nodeAffinity").at("required");
         if (nodes.set()) {
@@ -137,7 +137,7 @@ public final class PersistentVolumes implements Strategy {
             reclaim.forbidden("may not be 'recycle' for a hostPath mount of '/'");
         }
         spec.at("storageClassName").unlessEmpty(NameRules::dns1123Subdomain);
-        spec.at("volumeMode").supported(VolumeParts.MODES);
+        spec.at("volumeMode").optionalOneOf(VolumeParts.MODES);
         attributesClass(spec);
         mountOptions(volume);
     }

@@ -108,7 +108,7 @@ public final class VolumeDrivers {
     private void hostPath() {
         if (!source.at("path").empty()) {
             source.at("path").follows(PathRules::noBacksteps);
-            source.at("type").supported(HOST_PATH_TYPES);
+            source.at("type").optionalOneOf(HOST_PATH_TYPES);
         }
     }
 
@@ -128,8 +128,8 @@ public final class VolumeDrivers {
     }
 
     private void azureDisk() {
-        source.at("cachingMode").supported(List.of("None", "ReadOnly", "ReadWrite"));
-        source.at("kind").supported(List.of("Dedicated", "Managed", "Shared"));
+        source.at("cachingMode").optionalOneOf(List.of("None", "ReadOnly", "ReadWrite"));
+        source.at("kind").optionalOneOf(List.of("Dedicated", "Managed", "Shared"));
         boolean managed = source.at("kind").text().equals("Managed");
         String form =
                 managed
@@ -140,7 +140,7 @@ public final class VolumeDrivers {
         Field uri = source.at("diskURI");
         if (source.at("kind").set()
                 && !uri.text().startsWith(form.substring(0, form.indexOf('{')))) {
-            uri.is(List.of(form));
+            uri.alwaysOneOf(List.of(form));
         }
     }
 

@@ -23,7 +23,7 @@ final class VolumeParts {
         boolean other = false;
         for (Field mode : modes.items()) {
             // Upstream's error names the list, not its item.
-            mode.called(modes.path()).supported(ACCESS);
+            mode.called(modes.path()).optionalOneOf(ACCESS);
             once |= mode.text().equals(POD_MODE);
             other |= !mode.text().equals(POD_MODE) && ACCESS.contains(mode.text());
         }
