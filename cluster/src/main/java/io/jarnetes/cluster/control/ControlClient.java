@@ -17,6 +17,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -75,7 +76,7 @@ public final class ControlClient {
     }
 
     private String post(Request request) {
-        try (UrlClient client = new UrlClient(null)) {
+        try (UrlClient client = new UrlClient(List.of())) {
             WholeResponse answer =
                     client.send(
                             "POST",

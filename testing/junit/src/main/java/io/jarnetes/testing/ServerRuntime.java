@@ -81,7 +81,7 @@ record ServerRuntime(Path java, Path jar) {
         }
     }
 
-    /** The lists of the jar's file of flags, which explains them. Older jars have none. */
+    /** The lists of the jar's file of flags, which explains them. */
     private Map<String, List<String>> readFlags() {
         String text;
         try (ZipFile zip = new ZipFile(jar.toFile())) {
