@@ -21,6 +21,7 @@ import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.cluster.workers.DockerWorkers;
 import io.jarnetes.cluster.workers.WorkerRules;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -110,7 +111,10 @@ public final class ClusterSetup {
         workers.takeVolumes();
         Optional<String> difference =
                 last.exists()
-                        ? StartFlags.difference(last.asked(), directory.remembered().asked())
+                        ? StartFlags.difference(
+                                last.asked(),
+                                last.withKeptArgs(last.asked().withArgs(Map.of())),
+                                directory.remembered().asked())
                         : Optional.empty();
         difference.ifPresent(shown::notice);
         if (from != null) {

@@ -191,7 +191,9 @@ public final class Detached {
         invocation
                 .failures()
                 .accept(error == null ? new Failure(Failure.Kind.OTHER, "`up` has ended") : error);
-        if (!shownError) {
+        if (!shownError && invocation.stop().isDone()) {
+            invocation.err().println(ERROR + "interrupted; the control plane has stopped");
+        } else if (!shownError) {
             invocation
                     .err()
                     .printf(

@@ -54,7 +54,7 @@ public final class ReadyText {
                   <kubectl get nodes>
                   <%s>
 
-                %s stops everything; the next start brings it back as it was.
+                %s stops everything; %s.
                 %sLogs:        %s
                 Components:  see %s%s
                 Start over:  stop, then delete all data and snapshots: %s
@@ -66,6 +66,9 @@ public final class ReadyText {
                         setVariables(dir, syntax, name),
                         Prompt.inAnyFolder(dir, name, syntax).line(listKeys),
                         detached ? command("stop", dir, syntax, name) : "Ctrl-C",
+                        options.temporary()
+                                ? "its data is deleted then"
+                                : "the next start brings it back as it was",
                         console,
                         syntax.quoted(DataDirectory.logs(dir)),
                         command("status", dir, syntax, name),

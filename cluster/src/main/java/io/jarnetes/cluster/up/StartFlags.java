@@ -8,6 +8,7 @@ import io.jarnetes.cluster.text.UserFlag;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Tells the user which flags a start has, where that isn't what they have typed or had before. */
 public final class StartFlags {
@@ -53,7 +54,7 @@ public final class StartFlags {
                             asked.components().flagsOfUp(program));
             if (!kept.isEmpty() && !asked.components().args().containsKey(program)) {
                 lines.add(
-                        "keeping %s from an earlier start; --%s-arg= forgets that"
+                        "keeping %s from an earlier start; any --%s-arg replaces that, and --%<s-arg= forgets it"
                                 .formatted(kept, program));
             }
         }
@@ -62,9 +63,16 @@ public final class StartFlags {
 
     /**
      * Most flags hold for one start, so a user who leaves one out would lose its effect unawares.
+     *
+     * @param kept with the components' kept flags, which aren't those of a last start that failed
      */
-    static Optional<String> difference(ClusterSpec last, ClusterSpec now) {
-        String dropped = onlyIn(last.flags(), now.flags());
+    static Optional<String> difference(ClusterSpec last, ClusterSpec kept, ClusterSpec now) {
+        String dropped =
+                onlyIn(
+                        Stream.concat(last.flags().stream(), kept.flags().stream())
+                                .distinct()
+                                .toList(),
+                        now.flags());
         String added = onlyIn(now.flags(), last.flags());
         if (dropped.isEmpty() && added.isEmpty()) {
             return Optional.empty();

@@ -99,11 +99,20 @@ class ClusterSetupTest implements StartProgress {
 
         assertThat(start(with(Map.of()), End.READY)).isEqualTo(first);
         assertThat(String.join("\n", notices))
-                .contains("keeping --kube-apiserver-arg=v=2 ", "--kube-scheduler-arg= forgets that")
+                .contains("keeping --kube-apiserver-arg=v=2 ", "--kube-scheduler-arg= forgets it")
                 .doesNotContain("hunter2");
 
         start(with(Map.of(API, List.of())), End.READY);
         assertThat(start(with(Map.of()), End.READY)).containsOnlyKeys(SCHEDULER);
+    }
+
+    @Test
+    void droppedFlagsAreNamedAlsoAfterAFailedStart() {
+        start(with(Map.of(API, List.of("v=2"))), End.READY);
+        start(with(Map.of(API, List.of("nope=1"))), End.STOPPED);
+        start(with(Map.of(API, List.of("v=3"))), End.READY);
+        assertThat(notices)
+                .anyMatch(line -> line.matches("unlike .* without .*--kube-apiserver-arg=v=2.*"));
     }
 
     @Test

@@ -21,7 +21,7 @@ class StartFlagsTest {
     private static final ComponentOptions UNCHECKED = new ComponentOptions(false, Map.of(), false);
 
     private static String after(ClusterSpec last, ClusterSpec now) {
-        return StartFlags.difference(last, now).orElse("");
+        return StartFlags.difference(last, last, now).orElse("");
     }
 
     private static ClusterSpec etcd(String... args) {
