@@ -2,7 +2,6 @@ package io.jarnetes.launcher;
 
 import io.jarnetes.base.HeapKeeper;
 import io.jarnetes.base.Invocation;
-import io.jarnetes.base.Load;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.log.JavaLogs;
 import io.jarnetes.base.output.Sentence;
@@ -74,7 +73,7 @@ public final class Launcher {
         CommandLine.of(words)
                 .graceAfterSignal()
                 .ifPresent(grace -> {
-                    new StopSignal().pause(Load.stretch(grace));
+                    new StopSignal().pause(grace);
                     Runtime.getRuntime().halt(SIGNALLED + signal.getNumber());
                 });
     }

@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.cli;
 
+import io.jarnetes.base.Load;
 import io.jarnetes.base.Program;
 import io.jarnetes.base.output.Suggestion;
 import io.jarnetes.cluster.text.UserException;
@@ -18,6 +19,8 @@ import java.util.function.Supplier;
 public record CommandLine(String program, List<String> args) {
 
     public static final String HELP = "help";
+
+    private static final Duration GRACE = Duration.ofSeconds(2);
 
     private static final List<String> HELP_WORDS = List.of(HELP, "-h", "-help", "--help");
     private static final List<String> VERSION_WORDS = List.of("-version", "--version");
@@ -56,13 +59,19 @@ public record CommandLine(String program, List<String> args) {
 
     /**
      * How long the program may take to clean up after Ctrl-C. Empty for servers and for programs
-     * that run others, because they stop in order, and limit that themselves.
+     * that run them, because they stop in order, and limit that themselves.
      */
     public Optional<Duration> graceAfterSignal() {
-        if (program.matches("up|etcd|etcdctl|node|kube-.*|worker-support|open|challenge")) {
+        if (program.matches("up|etcd|etcdctl|node|kube-.*|worker-support|challenge")) {
             return Optional.empty();
         }
-        return Optional.of(program.equals("status") ? Duration.ZERO : Duration.ofSeconds(2));
+        return Optional.of(
+                switch (program) {
+                    case "status" -> Duration.ZERO;
+                    // They have work to undo, which takes longer on a busy machine.
+                    case "snapshot", "load" -> Load.stretch(GRACE);
+                    default -> GRACE;
+                });
     }
 
     /**
