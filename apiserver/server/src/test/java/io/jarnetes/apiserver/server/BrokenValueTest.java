@@ -41,10 +41,8 @@ class BrokenValueTest {
             assertThat(report.path("secretsRead").asBoolean()).isTrue();
             assertThat(value.path("key").asString()).isEqualTo("/registry/" + key);
             assertThat(value.path("problem").asString()).isEqualTo("undecodable");
-            assertThat(report.at("/unreadable/0").asString())
-                    .isEqualTo(
-                            "unable to decode key \"/registry/%s\": %s",
-                            key, value.path("detail").asString());
+            assertThat(value.path("detail").asString())
+                    .isEqualTo("it is neither JSON nor protobuf");
         }
     }
 
