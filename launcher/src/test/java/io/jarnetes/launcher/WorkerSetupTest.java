@@ -11,6 +11,7 @@ import io.jarnetes.cluster.spec.ClusterSpec;
 import io.jarnetes.cluster.spec.WorkerOptions;
 import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.cluster.up.Prepared;
+import io.jarnetes.cluster.workers.Addon;
 import io.jarnetes.launcher.cli.PkiCommand;
 import io.jarnetes.launcher.cli.UpCommand;
 import io.jarnetes.pki.JoinFiles;
@@ -168,7 +169,7 @@ class WorkerSetupTest {
     void addonsAreRememberedAndTheOthersAreMissing(String word, String running, String missing)
             throws Exception {
         ClusterSpec options = external("192.0.2.1");
-        prepare(options.withWorkers(options.workers().withAddons(List.of(word))));
+        prepare(options.withWorkers(options.workers().withAddons(Addon.names(List.of(word)))));
         assertThat(up("--print-commands --bind-address=0.0.0.0").split("[\\s']"))
                 .contains("--addons=" + running, "--missing-addons=" + missing);
     }

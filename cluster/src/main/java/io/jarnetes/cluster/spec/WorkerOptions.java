@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param containers the number of workers to start in Docker, which are named from worker-1 on
  * @param image of the containers; empty for our own, which is built if it is missing
  * @param isolated whether the containers' network has no way out
- * @param addons as {@code up --addons} takes them
+ * @param addons the name of each one, including those that others need
  */
 public record WorkerOptions(
         String host,
@@ -33,7 +33,7 @@ public record WorkerOptions(
 
     public WorkerOptions {
         external = List.copyOf(external);
-        addons = Addon.parse(addons).stream().map(Addon::text).toList();
+        addons = List.copyOf(addons);
     }
 
     /** As {@code up --workers}. */

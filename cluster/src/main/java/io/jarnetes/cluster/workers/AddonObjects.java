@@ -1,6 +1,5 @@
 package io.jarnetes.cluster.workers;
 
-import io.jarnetes.cluster.spec.Addon;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.Resource;

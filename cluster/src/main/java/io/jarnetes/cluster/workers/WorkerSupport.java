@@ -6,7 +6,6 @@ import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.KlogLog;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.cluster.components.WorkerLines;
-import io.jarnetes.cluster.spec.Addon;
 import io.jarnetes.cluster.spec.Worker;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;

@@ -1,11 +1,11 @@
 package io.jarnetes.launcher.cli;
 
 import io.jarnetes.base.flags.Flag;
-import io.jarnetes.cluster.spec.Addon;
 import io.jarnetes.cluster.spec.Worker;
 import io.jarnetes.cluster.spec.WorkerOptions;
 import io.jarnetes.cluster.text.Hosts;
 import io.jarnetes.cluster.text.UserException;
+import io.jarnetes.cluster.workers.Addon;
 import io.jarnetes.cluster.workers.WorkerRules;
 import io.jarnetes.net.dial.DialRules;
 import java.io.IOException;
@@ -68,7 +68,7 @@ public final class WorkerFlags extends FlagGroup {
         int number = OwnCommand.chosen(containers, before.containers());
         WorkerOptions workers =
                 number > 0 ? inDocker(number, others, before) : elsewhere(others, before);
-        return workers.withAddons(OwnCommand.chosen(addons, before.addons()));
+        return workers.withAddons(Addon.names(OwnCommand.chosen(addons, before.addons())));
     }
 
     private WorkerOptions inDocker(int number, List<String> others, WorkerOptions before) {

@@ -3,7 +3,7 @@ package io.jarnetes.tests.workers;
 import static io.jarnetes.tests.workers.ExamLab.UP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.cluster.spec.Addon;
+import io.jarnetes.cluster.workers.Addon;
 import io.jarnetes.tests.support.scenarios.Scenario;
 import io.jarnetes.tests.support.scenarios.ScenarioTest;
 import io.jarnetes.tests.support.scenarios.Scenarios;

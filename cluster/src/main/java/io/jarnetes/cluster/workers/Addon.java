@@ -1,4 +1,4 @@
-package io.jarnetes.cluster.spec;
+package io.jarnetes.cluster.workers;
 
 import io.jarnetes.cluster.text.UserException;
 import java.util.EnumSet;
@@ -37,6 +37,11 @@ public enum Addon {
             found.add(LOAD_BALANCER);
         }
         return found;
+    }
+
+    /** The names of what {@link #parse} finds. */
+    public static List<String> names(List<String> words) {
+        return parse(words).stream().map(Addon::text).toList();
     }
 
     private static Addon named(String word) {
