@@ -32,6 +32,9 @@ final class Laptop implements AutoCloseable {
                         .withWorkingDirectory("/lab")
                         .withCreateContainerCmdModifier(
                                 create -> requireNonNull(create.getHostConfig()).withInit(true))
+                        // As much as a worker has, or labs that run beside it would starve it.
+                        .withCreateContainerCmdModifier(create ->
+                                requireNonNull(create.getHostConfig()).withCpuShares(4096))
                         .withCreateContainerCmdModifier(create -> create.withHostName("localhost"))
                         .withEnv("LC_ALL", "C.UTF-8")
                         .withEnv("PATH", "/laptop:/usr/bin")
