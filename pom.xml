@@ -38,6 +38,7 @@
     <module>etcd/storage</module>
     <module>etcd/client</module>
     <module>etcd/server</module>
+    <module>etcd/access</module>
     <module>etcd/ctl</module>
     <module>etcd/extras</module>
     <module>pki</module>
@@ -404,6 +405,17 @@
       <dependency>
         <groupId>io.jarnetes</groupId>
         <artifactId>etcd-server</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.jarnetes</groupId>
+        <artifactId>etcd-access</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.jarnetes</groupId>
+        <artifactId>etcd-access</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>

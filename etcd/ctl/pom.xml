@@ -37,8 +37,14 @@
       <artifactId>etcd-rpc</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.apache.httpcomponents.core5</groupId>
-      <artifactId>httpcore5-h2</artifactId>
+      <groupId>io.jarnetes</groupId>
+      <artifactId>etcd-access</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.jarnetes</groupId>
+      <artifactId>etcd-access</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.jarnetes</groupId>

@@ -82,6 +82,11 @@
         </dependency>
         <dependency>
           <groupId>io.jarnetes</groupId>
+          <artifactId>etcd-access</artifactId>
+          <scope>compile</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.jarnetes</groupId>
           <artifactId>etcd-ctl</artifactId>
           <scope>compile</scope>
         </dependency>

@@ -1,8 +1,8 @@
 package io.jarnetes.cluster.directory;
 
 import io.jarnetes.cluster.state.MemberList;
-import io.jarnetes.etcd.ctl.reader.MemberIdentity;
-import io.jarnetes.etcd.ctl.reader.SnapshotReader;
+import io.jarnetes.etcd.access.reader.MemberIdentity;
+import io.jarnetes.etcd.access.reader.SnapshotReader;
 import io.jarnetes.etcd.server.apply.LogReplay;
 import io.jarnetes.etcd.storage.backend.Backend;
 import io.jarnetes.etcd.storage.backend.Bucket;

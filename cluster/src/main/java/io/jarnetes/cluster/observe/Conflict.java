@@ -1,7 +1,7 @@
 package io.jarnetes.cluster.observe;
 
-import io.jarnetes.etcd.ctl.etcdctl.MemberReader.Hash;
-import io.jarnetes.etcd.ctl.etcdctl.MemberReader.Status;
+import io.jarnetes.etcd.access.reader.MemberReader.Hash;
+import io.jarnetes.etcd.access.reader.MemberReader.Status;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.jarnetes.cluster.observe;
 
 import io.jarnetes.cluster.network.Answer;
-import io.jarnetes.etcd.ctl.client.ClientException;
+import io.jarnetes.etcd.access.client.ClientException;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.jarnetes.cluster.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.etcd.ctl.etcdctl.MemberReader.Hash;
-import io.jarnetes.etcd.ctl.etcdctl.MemberReader.Status;
+import io.jarnetes.etcd.access.reader.MemberReader.Hash;
+import io.jarnetes.etcd.access.reader.MemberReader.Status;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;

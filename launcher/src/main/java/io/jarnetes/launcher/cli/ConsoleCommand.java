@@ -18,7 +18,7 @@ import io.jarnetes.console.Source;
 import io.jarnetes.console.StoreViews;
 import io.jarnetes.console.TokenFile;
 import io.jarnetes.console.http.Feature;
-import io.jarnetes.etcd.ctl.client.ClientConfig;
+import io.jarnetes.etcd.access.client.ClientConfig;
 import io.jarnetes.inspect.backup.Backup;
 import io.jarnetes.inspect.writes.Requests;
 import java.io.IOException;

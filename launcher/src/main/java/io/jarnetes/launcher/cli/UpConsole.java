@@ -35,7 +35,7 @@ import io.jarnetes.console.Source;
 import io.jarnetes.console.StoreViews;
 import io.jarnetes.console.TokenFile;
 import io.jarnetes.console.http.Feature;
-import io.jarnetes.etcd.ctl.reader.ClusterReader;
+import io.jarnetes.etcd.access.reader.ClusterReader;
 import io.jarnetes.inspect.snapshot.DataSources;
 import io.jarnetes.status.Diagnosis;
 import io.jarnetes.status.live.LiveFacts;

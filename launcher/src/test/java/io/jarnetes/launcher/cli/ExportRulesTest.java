@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
-import io.jarnetes.etcd.ctl.reader.SnapshotReader;
+import io.jarnetes.etcd.access.reader.SnapshotReader;
 import io.jarnetes.inspect.export.Export;
 import io.jarnetes.inspect.export.ExportStream;
 import io.jarnetes.inspect.export.Request;

@@ -9,7 +9,7 @@ import io.jarnetes.console.raft.Cluster;
 import io.jarnetes.console.raft.RaftRoutes;
 import io.jarnetes.console.raft.Recorder;
 import io.jarnetes.console.way.WayRoutes;
-import io.jarnetes.etcd.ctl.client.ClientConfig;
+import io.jarnetes.etcd.access.client.ClientConfig;
 import io.jarnetes.inspect.writes.Requests;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -2,9 +2,9 @@ package io.jarnetes.console;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.console.store.Commands;
-import io.jarnetes.etcd.ctl.client.ClientConfig;
-import io.jarnetes.etcd.ctl.reader.ClusterReader;
-import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.etcd.access.client.ClientConfig;
+import io.jarnetes.etcd.access.reader.ClusterReader;
+import io.jarnetes.etcd.access.reader.StoreReader;
 import java.util.List;
 
 /**

@@ -13,7 +13,7 @@ import io.jarnetes.console.store.Commands;
 import io.jarnetes.console.store.Follower;
 import io.jarnetes.console.store.Mirror;
 import io.jarnetes.console.store.State;
-import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.etcd.access.reader.StoreReader;
 import io.jarnetes.inspect.salvage.ReportText;
 import io.jarnetes.inspect.salvage.SalvagedStore;
 import io.jarnetes.inspect.writes.Describer;

@@ -7,7 +7,7 @@ import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.console.lessons.Check;
 import io.jarnetes.console.lessons.Language;
 import io.jarnetes.console.raft.Cluster;
-import io.jarnetes.etcd.ctl.client.ClientConfig;
+import io.jarnetes.etcd.access.client.ClientConfig;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.TestPorts;
 import java.nio.file.Path;

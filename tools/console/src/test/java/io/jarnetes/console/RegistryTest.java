@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.base.Invocation;
+import io.jarnetes.etcd.access.reader.SnapshotReader;
 import io.jarnetes.etcd.client.kv.Op;
-import io.jarnetes.etcd.ctl.reader.SnapshotReader;
 import io.jarnetes.inspect.backup.Backup;
 import io.jarnetes.tests.support.TestPorts;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.base.log.ConsoleLog;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.console.http.Feature;
-import io.jarnetes.etcd.ctl.client.ClientConfig;
+import io.jarnetes.etcd.access.client.ClientConfig;
 import io.jarnetes.inspect.writes.Requests;
 import io.jarnetes.tests.support.Eventually;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import io.jarnetes.cluster.observe.ObservedMember;
 import io.jarnetes.cluster.observe.UpstreamTexts;
 import io.jarnetes.cluster.state.MemberAdvice;
 import io.jarnetes.cluster.text.EtcdRoot;
-import io.jarnetes.etcd.ctl.etcdctl.MemberReader;
+import io.jarnetes.etcd.access.reader.MemberReader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

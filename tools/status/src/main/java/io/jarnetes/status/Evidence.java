@@ -12,7 +12,7 @@ import io.jarnetes.cluster.state.Fault;
 import io.jarnetes.cluster.state.MemberSlot;
 import io.jarnetes.cluster.text.Command;
 import io.jarnetes.cluster.text.EtcdRoot;
-import io.jarnetes.etcd.ctl.etcdctl.MemberReader.Listed;
+import io.jarnetes.etcd.access.reader.MemberReader.Listed;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import io.jarnetes.cluster.advice.Cures;
 import io.jarnetes.cluster.advice.Finding;
 import io.jarnetes.cluster.keys.KeyResource;
 import io.jarnetes.cluster.text.Command;
-import io.jarnetes.etcd.ctl.text.Humanize;
+import io.jarnetes.text.Humanize;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;

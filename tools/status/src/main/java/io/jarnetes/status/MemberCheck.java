@@ -11,7 +11,7 @@ import io.jarnetes.cluster.state.Fault;
 import io.jarnetes.cluster.state.MemberAdvice;
 import io.jarnetes.cluster.state.MemberList;
 import io.jarnetes.cluster.text.Command;
-import io.jarnetes.etcd.ctl.etcdctl.MemberReader.Listed;
+import io.jarnetes.etcd.access.reader.MemberReader.Listed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -12,7 +12,7 @@ import io.jarnetes.cluster.observe.Conflict;
 import io.jarnetes.cluster.state.ComponentStatus.State;
 import io.jarnetes.cluster.state.MemberSlot;
 import io.jarnetes.cluster.text.Command;
-import io.jarnetes.etcd.ctl.etcdctl.MemberReader.Listed;
+import io.jarnetes.etcd.access.reader.MemberReader.Listed;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;

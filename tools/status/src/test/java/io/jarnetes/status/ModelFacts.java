@@ -9,7 +9,7 @@ import io.jarnetes.cluster.state.ComponentEntry;
 import io.jarnetes.cluster.state.ComponentStatus;
 import io.jarnetes.cluster.state.ComponentStatus.State;
 import io.jarnetes.cluster.text.EtcdRoot;
-import io.jarnetes.etcd.ctl.etcdctl.MemberReader.Listed;
+import io.jarnetes.etcd.access.reader.MemberReader.Listed;
 import io.jarnetes.status.ApiFacts.Unreadable;
 import io.jarnetes.status.EtcdFacts.Overwritten;
 import io.jarnetes.status.EtcdFacts.Undecrypted;

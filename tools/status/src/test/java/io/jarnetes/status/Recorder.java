@@ -4,7 +4,7 @@ import io.jarnetes.cluster.directory.Policy;
 import io.jarnetes.cluster.directory.Ports;
 import io.jarnetes.cluster.observe.Observer;
 import io.jarnetes.cluster.state.MemberSlot;
-import io.jarnetes.etcd.ctl.etcdctl.MemberReader;
+import io.jarnetes.etcd.access.reader.MemberReader;
 import io.jarnetes.status.live.LiveFacts;
 import java.lang.reflect.Method;
 import java.nio.file.Path;

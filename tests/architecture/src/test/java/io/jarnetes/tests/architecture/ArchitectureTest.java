@@ -114,6 +114,7 @@ class ArchitectureTest {
                     .resideOutsideOfPackages(
                             "io.jarnetes.etcd.server..",
                             "io.jarnetes.etcd.client..",
+                            "io.jarnetes.etcd.access..",
                             "io.jarnetes.etcd.ctl..",
                             "io.jarnetes.etcd.extras..",
                             "io.jarnetes.etcd.proto..",

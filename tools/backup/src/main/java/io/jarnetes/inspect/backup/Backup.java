@@ -2,8 +2,8 @@ package io.jarnetes.inspect.backup;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.cluster.directory.TemporaryFolder;
-import io.jarnetes.etcd.ctl.reader.SnapshotReader;
-import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.etcd.access.reader.SnapshotReader;
+import io.jarnetes.etcd.access.reader.StoreReader;
 import io.jarnetes.etcd.server.apply.LogReplay;
 import io.jarnetes.etcd.storage.backend.Backend;
 import io.jarnetes.etcd.storage.backend.BackendOptions;

@@ -2,7 +2,7 @@ package io.jarnetes.inspect.backup;
 
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.cluster.keys.EncryptionFiles;
-import io.jarnetes.etcd.ctl.reader.SnapshotReader;
+import io.jarnetes.etcd.access.reader.SnapshotReader;
 import io.jarnetes.etcd.storage.backend.Backend;
 import io.jarnetes.etcd.storage.bbolt.Db;
 import io.jarnetes.etcd.storage.bbolt.Options;

@@ -1,6 +1,6 @@
 package io.jarnetes.inspect.backup;
 
-import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.etcd.access.reader.StoreReader;
 import io.jarnetes.inspect.InspectException;
 import io.jarnetes.inspect.values.Prefixes;
 import java.util.Comparator;

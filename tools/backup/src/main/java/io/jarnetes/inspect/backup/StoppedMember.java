@@ -1,6 +1,6 @@
 package io.jarnetes.inspect.backup;
 
-import io.jarnetes.etcd.ctl.reader.SnapshotReader;
+import io.jarnetes.etcd.access.reader.SnapshotReader;
 import io.jarnetes.etcd.server.apply.LogReplay;
 import io.jarnetes.etcd.storage.backend.Backend;
 import io.jarnetes.etcd.storage.disk.CorruptFileException;

@@ -2,7 +2,7 @@ package io.jarnetes.inspect.export;
 
 import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.schema.ResourceTable;
-import io.jarnetes.etcd.ctl.reader.ReadException;
+import io.jarnetes.etcd.access.reader.ReadException;
 import io.jarnetes.inspect.registry.Registry;
 import io.jarnetes.inspect.values.Ref;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.jarnetes.inspect.export;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues.Content;
-import io.jarnetes.etcd.ctl.reader.Pair;
-import io.jarnetes.etcd.ctl.reader.ReadException;
+import io.jarnetes.etcd.access.reader.Pair;
+import io.jarnetes.etcd.access.reader.ReadException;
 import io.jarnetes.inspect.InspectException;
 import io.jarnetes.inspect.registry.Registry;
 import io.jarnetes.inspect.salvage.Provenance;

@@ -1,6 +1,6 @@
 package io.jarnetes.inspect.export;
 
-import io.jarnetes.etcd.ctl.reader.Pair;
+import io.jarnetes.etcd.access.reader.Pair;
 import io.jarnetes.inspect.InspectException;
 import io.jarnetes.inspect.backup.Revisions;
 import io.jarnetes.inspect.registry.Registry;

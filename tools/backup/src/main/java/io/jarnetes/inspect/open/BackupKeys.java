@@ -1,8 +1,8 @@
 package io.jarnetes.inspect.open;
 
 import io.jarnetes.apiserver.server.readonly.FrozenKeys;
-import io.jarnetes.etcd.ctl.reader.Pair;
-import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.etcd.access.reader.Pair;
+import io.jarnetes.etcd.access.reader.StoreReader;
 import io.jarnetes.inspect.salvage.Marks;
 import io.jarnetes.inspect.salvage.SalvagedStore;
 import io.jarnetes.text.Utf8;

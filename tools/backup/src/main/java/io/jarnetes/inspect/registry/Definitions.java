@@ -1,7 +1,7 @@
 package io.jarnetes.inspect.registry;
 
-import io.jarnetes.etcd.ctl.reader.Pair;
-import io.jarnetes.etcd.ctl.reader.ReadException;
+import io.jarnetes.etcd.access.reader.Pair;
+import io.jarnetes.etcd.access.reader.ReadException;
 import io.jarnetes.inspect.values.Ref;
 import io.jarnetes.inspect.values.RegistryNames.Place;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.jarnetes.inspect.registry;
 
-import io.jarnetes.etcd.ctl.reader.Pair;
-import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.etcd.access.reader.Pair;
+import io.jarnetes.etcd.access.reader.StoreReader;
 import io.jarnetes.inspect.InspectException;
 import io.jarnetes.inspect.salvage.Marks;
 import io.jarnetes.inspect.values.KeyText;

@@ -1,6 +1,6 @@
 package io.jarnetes.inspect.registry;
 
-import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.etcd.access.reader.StoreReader;
 import io.jarnetes.inspect.InspectException;
 import io.jarnetes.inspect.salvage.Marks;
 import io.jarnetes.inspect.salvage.SalvagedStore;

@@ -3,7 +3,7 @@ package io.jarnetes.inspect.registry;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues.Encoding;
 import io.jarnetes.base.output.Suggestion;
-import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.etcd.access.reader.StoreReader;
 import io.jarnetes.inspect.InspectException;
 import io.jarnetes.inspect.salvage.Marks;
 import io.jarnetes.inspect.values.KeyText;

@@ -5,7 +5,7 @@ import io.jarnetes.apiserver.server.storage.codec.StoredValues.Content;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues.Encoding;
 import io.jarnetes.base.UnifiedDiff;
 import io.jarnetes.base.output.Columns;
-import io.jarnetes.etcd.ctl.reader.Pair;
+import io.jarnetes.etcd.access.reader.Pair;
 import io.jarnetes.inspect.salvage.Marks;
 import io.jarnetes.inspect.usage.Usage;
 import io.jarnetes.inspect.values.KeyText;

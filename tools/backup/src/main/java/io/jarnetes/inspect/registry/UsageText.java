@@ -1,8 +1,8 @@
 package io.jarnetes.inspect.registry;
 
-import io.jarnetes.etcd.ctl.text.Humanize;
 import io.jarnetes.inspect.usage.Usage;
 import io.jarnetes.inspect.usage.Usage.Row;
+import io.jarnetes.text.Humanize;
 import java.util.ArrayList;
 import java.util.List;
 

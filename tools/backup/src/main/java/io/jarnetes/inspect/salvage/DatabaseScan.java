@@ -1,6 +1,6 @@
 package io.jarnetes.inspect.salvage;
 
-import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.etcd.access.reader.StoreReader;
 import io.jarnetes.etcd.storage.alarm.AlarmCodec;
 import io.jarnetes.etcd.storage.alarm.AlarmStore;
 import io.jarnetes.etcd.storage.backend.BadPairException;

@@ -1,7 +1,7 @@
 package io.jarnetes.inspect.salvage;
 
-import io.jarnetes.etcd.ctl.reader.Pair;
-import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.etcd.access.reader.Pair;
+import io.jarnetes.etcd.access.reader.StoreReader;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,6 @@
 package io.jarnetes.inspect.salvage;
 
-import io.jarnetes.etcd.ctl.reader.Pair;
+import io.jarnetes.etcd.access.reader.Pair;
 import io.jarnetes.etcd.storage.mvcc.kv.KeyValueCodec;
 import io.jarnetes.etcd.storage.mvcc.kv.StoredKeyValue;
 import io.jarnetes.inspect.salvage.Provenance.Doubt;

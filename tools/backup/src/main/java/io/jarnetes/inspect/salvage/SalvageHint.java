@@ -1,7 +1,7 @@
 package io.jarnetes.inspect.salvage;
 
-import io.jarnetes.etcd.ctl.reader.SnapshotReader;
-import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.etcd.access.reader.SnapshotReader;
+import io.jarnetes.etcd.access.reader.StoreReader;
 
 /** Names {@code --salvage} in the errors that it could get past. */
 public final class SalvageHint {

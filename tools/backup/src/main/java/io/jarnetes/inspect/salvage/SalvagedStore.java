@@ -1,10 +1,10 @@
 package io.jarnetes.inspect.salvage;
 
-import io.jarnetes.etcd.ctl.reader.KeyChange;
-import io.jarnetes.etcd.ctl.reader.Pair;
-import io.jarnetes.etcd.ctl.reader.ReadException;
-import io.jarnetes.etcd.ctl.reader.StoreReader;
-import io.jarnetes.etcd.ctl.reader.WholeRevisions;
+import io.jarnetes.etcd.access.reader.KeyChange;
+import io.jarnetes.etcd.access.reader.Pair;
+import io.jarnetes.etcd.access.reader.ReadException;
+import io.jarnetes.etcd.access.reader.StoreReader;
+import io.jarnetes.etcd.access.reader.WholeRevisions;
 import io.jarnetes.etcd.storage.mvcc.kv.MvccException;
 import io.jarnetes.inspect.InspectException;
 import io.jarnetes.inspect.salvage.Rows.Mark;

@@ -3,7 +3,7 @@ package io.jarnetes.inspect.snapshot;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.base.yaml.Yaml;
 import io.jarnetes.cluster.directory.TemporaryFolder;
-import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.etcd.access.reader.StoreReader;
 import io.jarnetes.etcd.storage.backend.Backend;
 import io.jarnetes.etcd.storage.backend.BackendOptions;
 import io.jarnetes.etcd.storage.bbolt.Options;

@@ -7,7 +7,7 @@ import io.jarnetes.cluster.directory.Copies;
 import io.jarnetes.cluster.directory.LastRestore;
 import io.jarnetes.cluster.directory.MemberData;
 import io.jarnetes.cluster.directory.TemporaryFolder;
-import io.jarnetes.etcd.ctl.reader.SnapshotReader;
+import io.jarnetes.etcd.access.reader.SnapshotReader;
 import io.jarnetes.etcd.server.apply.LogReplay;
 import io.jarnetes.etcd.storage.disk.CorruptFileException;
 import io.jarnetes.etcd.storage.disk.DiskException;

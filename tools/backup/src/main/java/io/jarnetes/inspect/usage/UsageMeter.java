@@ -1,9 +1,9 @@
 package io.jarnetes.inspect.usage;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
-import io.jarnetes.etcd.ctl.reader.KeyChange;
-import io.jarnetes.etcd.ctl.reader.Pair;
-import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.etcd.access.reader.KeyChange;
+import io.jarnetes.etcd.access.reader.Pair;
+import io.jarnetes.etcd.access.reader.StoreReader;
 import io.jarnetes.inspect.salvage.SalvagedStore;
 import io.jarnetes.inspect.usage.Usage.Parts;
 import io.jarnetes.inspect.usage.Usage.Rewritten;

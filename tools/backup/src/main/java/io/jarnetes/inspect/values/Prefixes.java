@@ -1,9 +1,9 @@
 package io.jarnetes.inspect.values;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
-import io.jarnetes.etcd.ctl.reader.Pair;
-import io.jarnetes.etcd.ctl.reader.ReadException;
-import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.etcd.access.reader.Pair;
+import io.jarnetes.etcd.access.reader.ReadException;
+import io.jarnetes.etcd.access.reader.StoreReader;
 import io.jarnetes.text.GoQuote;
 import java.util.Comparator;
 import java.util.List;

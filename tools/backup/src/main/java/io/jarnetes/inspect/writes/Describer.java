@@ -1,9 +1,9 @@
 package io.jarnetes.inspect.writes;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
-import io.jarnetes.etcd.ctl.reader.KeyChange;
-import io.jarnetes.etcd.ctl.reader.Pair;
-import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.etcd.access.reader.KeyChange;
+import io.jarnetes.etcd.access.reader.Pair;
+import io.jarnetes.etcd.access.reader.StoreReader;
 import io.jarnetes.inspect.salvage.Marks;
 import io.jarnetes.inspect.values.KeyText;
 import io.jarnetes.inspect.values.ObjectChanges;

@@ -1,8 +1,8 @@
 package io.jarnetes.inspect.writes;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
-import io.jarnetes.etcd.ctl.reader.ReadException;
-import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.etcd.access.reader.ReadException;
+import io.jarnetes.etcd.access.reader.StoreReader;
 import io.jarnetes.inspect.values.KeyText;
 import io.jarnetes.inspect.values.Ref;
 import io.jarnetes.inspect.values.Value;

@@ -3,7 +3,7 @@ package io.jarnetes.inspect.salvage;
 import static com.google.protobuf.ByteString.copyFromUtf8;
 
 import com.google.protobuf.ByteString;
-import io.jarnetes.etcd.ctl.reader.Pair;
+import io.jarnetes.etcd.access.reader.Pair;
 import io.jarnetes.etcd.proto.etcdserverpb.Compare;
 import io.jarnetes.etcd.proto.etcdserverpb.InternalRaftRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.PutRequest;

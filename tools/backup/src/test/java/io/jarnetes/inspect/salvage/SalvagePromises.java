@@ -1,8 +1,8 @@
 package io.jarnetes.inspect.salvage;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.jarnetes.etcd.ctl.reader.Pair;
-import io.jarnetes.etcd.ctl.reader.SnapshotReader;
+import io.jarnetes.etcd.access.reader.Pair;
+import io.jarnetes.etcd.access.reader.SnapshotReader;
 import io.jarnetes.etcd.proto.mvccpb.KeyValue;
 import io.jarnetes.inspect.salvage.MemberBytes.DbFault;
 import io.jarnetes.inspect.salvage.MemberBytes.WalFault;

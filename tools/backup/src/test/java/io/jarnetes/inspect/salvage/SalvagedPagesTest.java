@@ -7,7 +7,7 @@ import static io.jarnetes.inspect.salvage.Requests.put;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.etcd.ctl.reader.KeyChange;
+import io.jarnetes.etcd.access.reader.KeyChange;
 import io.jarnetes.etcd.storage.backend.Bucket;
 import io.jarnetes.etcd.storage.backend.Meta;
 import io.jarnetes.etcd.storage.mvcc.kv.Revision;

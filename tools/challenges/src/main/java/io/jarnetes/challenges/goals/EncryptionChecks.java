@@ -8,7 +8,7 @@ import io.jarnetes.base.yaml.Yaml;
 import io.jarnetes.challenges.format.Entry;
 import io.jarnetes.cluster.keys.UnreadableValues;
 import io.jarnetes.cluster.manifests.Manifests;
-import io.jarnetes.etcd.ctl.etcdctl.MemberReader.Stored;
+import io.jarnetes.etcd.access.reader.MemberReader.Stored;
 import io.jarnetes.kubemodel.Trees;
 import java.io.IOException;
 import java.nio.file.Path;

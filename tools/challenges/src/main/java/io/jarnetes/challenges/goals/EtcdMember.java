@@ -5,8 +5,9 @@ import io.jarnetes.cluster.observe.ObservedMember;
 import io.jarnetes.cluster.observe.Observer;
 import io.jarnetes.cluster.observe.UpstreamTexts;
 import io.jarnetes.cluster.observe.UpstreamTexts.EtcdError;
-import io.jarnetes.etcd.ctl.client.ClientException;
-import io.jarnetes.etcd.ctl.etcdctl.MemberReader;
+import io.jarnetes.etcd.access.client.ClientException;
+import io.jarnetes.etcd.access.client.CurrentMember;
+import io.jarnetes.etcd.access.reader.MemberReader;
 import io.jarnetes.os.Platform;
 import io.jarnetes.pki.Algorithm;
 import io.jarnetes.pki.CertificateAuthority;
@@ -26,7 +27,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** One member's answers. A member that is stopped or silent ends the check as unknown. */
@@ -40,14 +40,9 @@ record EtcdMember(Inspection cluster, ObservedMember seen) {
 
     /** The first voter that makes a linearizable read; empty without a quorum. */
     static Optional<EtcdMember> current(Inspection cluster) {
-        CompletableFuture<Optional<EtcdMember>> first = new CompletableFuture<>();
-        Function<EtcdMember, Boolean> ask =
-                each -> each.isCurrentVoter() && first.complete(Optional.of(each));
-        var _ =
-                cluster.observer
-                        .aside(() -> cluster.observer.each(all(cluster), ask))
-                        .whenComplete((_, _) -> first.complete(Optional.empty()));
-        return Observer.result(first);
+        return Observer.result(
+                CurrentMember.first(all(cluster), EtcdMember::requireCurrentVoter, _ -> {})
+                        .handle((member, _) -> Optional.ofNullable(member)));
     }
 
     static EtcdMember requireQuorum(Inspection cluster) {
@@ -68,9 +63,12 @@ record EtcdMember(Inspection cluster, ObservedMember seen) {
         return cluster.failure(_ -> requireAnswer()).isEmpty();
     }
 
-    private boolean isCurrentVoter() {
-        return !cluster.pki.lines().isLearner(name())
-                && cluster.failure(_ -> requireCurrent()).isEmpty();
+    private EtcdMember requireCurrentVoter() {
+        if (cluster.pki.lines().isLearner(name())) {
+            throw Shortfall.NO_QUORUM.unknown();
+        }
+        requireCurrent();
+        return this;
     }
 
     void requireAnswer() {

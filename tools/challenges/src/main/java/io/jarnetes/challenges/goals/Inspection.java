@@ -12,7 +12,7 @@ import io.jarnetes.cluster.state.ComponentStatus;
 import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.cluster.timeout.ProgressTimeout;
 import io.jarnetes.cluster.timeout.StopSignal;
-import io.jarnetes.etcd.ctl.client.ClientException;
+import io.jarnetes.etcd.access.client.ClientException;
 import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.KubeObject;

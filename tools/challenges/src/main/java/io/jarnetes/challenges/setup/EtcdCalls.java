@@ -8,8 +8,8 @@ import io.jarnetes.cluster.observe.UpstreamTexts.EtcdError;
 import io.jarnetes.cluster.state.ComponentStatus.State;
 import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.cluster.timeout.ProgressTimeout;
-import io.jarnetes.etcd.ctl.client.ClientException;
-import io.jarnetes.etcd.ctl.etcdctl.MemberReader;
+import io.jarnetes.etcd.access.client.ClientException;
+import io.jarnetes.etcd.access.reader.MemberReader;
 import java.util.List;
 import java.util.function.Consumer;
 

@@ -2,8 +2,8 @@ package io.jarnetes.console.lessons;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.console.raft.Cluster;
-import io.jarnetes.etcd.ctl.client.ClientException;
-import io.jarnetes.etcd.ctl.etcdctl.MemberReader;
+import io.jarnetes.etcd.access.client.ClientException;
+import io.jarnetes.etcd.access.reader.MemberReader;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;

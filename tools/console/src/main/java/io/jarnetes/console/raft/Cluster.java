@@ -1,7 +1,7 @@
 package io.jarnetes.console.raft;
 
-import io.jarnetes.etcd.ctl.client.ClientConfig;
-import io.jarnetes.etcd.ctl.etcdctl.MemberReader;
+import io.jarnetes.etcd.access.client.ClientConfig;
+import io.jarnetes.etcd.access.reader.MemberReader;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

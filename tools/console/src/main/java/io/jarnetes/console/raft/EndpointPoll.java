@@ -1,8 +1,8 @@
 package io.jarnetes.console.raft;
 
 import io.jarnetes.base.Load;
-import io.jarnetes.etcd.ctl.client.ClientConfig;
-import io.jarnetes.etcd.ctl.etcdctl.MemberReader;
+import io.jarnetes.etcd.access.client.ClientConfig;
+import io.jarnetes.etcd.access.reader.MemberReader;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

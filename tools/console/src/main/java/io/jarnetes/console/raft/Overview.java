@@ -4,7 +4,7 @@ import io.jarnetes.base.probe.MemberAction;
 import io.jarnetes.base.probe.MemberState;
 import io.jarnetes.base.probe.MemberState.Run;
 import io.jarnetes.base.probe.RaftView;
-import io.jarnetes.etcd.ctl.etcdctl.MemberReader;
+import io.jarnetes.etcd.access.reader.MemberReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package io.jarnetes.console.registry;
 
 import io.jarnetes.console.store.KeyTaker;
 import io.jarnetes.console.store.Term;
-import io.jarnetes.etcd.ctl.reader.Pair;
-import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.etcd.access.reader.Pair;
+import io.jarnetes.etcd.access.reader.StoreReader;
 import io.jarnetes.inspect.salvage.Marks;
 import io.jarnetes.inspect.values.KeyText;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.jarnetes.console.http.ConsoleException;
 import io.jarnetes.console.http.ConsoleException.Code;
 import io.jarnetes.console.http.Routes;
 import io.jarnetes.console.store.Follower;
-import io.jarnetes.etcd.ctl.reader.ReadException;
+import io.jarnetes.etcd.access.reader.ReadException;
 import io.jarnetes.inspect.values.KeyText;
 
 /** What the routes of this package share: their parameters, and the errors of reads. */

@@ -9,7 +9,7 @@ import io.jarnetes.console.store.Commands;
 import io.jarnetes.console.store.Mirror;
 import io.jarnetes.console.store.State;
 import io.jarnetes.console.store.Term;
-import io.jarnetes.etcd.ctl.reader.StoreReader;
+import io.jarnetes.etcd.access.reader.StoreReader;
 import io.jarnetes.inspect.salvage.SalvagedStore;
 import io.jarnetes.inspect.values.KeyText;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.jarnetes.console.store;
 
-import io.jarnetes.etcd.ctl.reader.KeyChange;
+import io.jarnetes.etcd.access.reader.KeyChange;
 import io.jarnetes.inspect.writes.Requests;
 import io.jarnetes.inspect.writes.Write;
 import java.util.ArrayDeque;

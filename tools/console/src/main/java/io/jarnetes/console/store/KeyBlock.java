@@ -2,7 +2,7 @@ package io.jarnetes.console.store;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.jarnetes.etcd.ctl.reader.Pair;
+import io.jarnetes.etcd.access.reader.Pair;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

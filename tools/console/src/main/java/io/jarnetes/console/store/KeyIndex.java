@@ -1,6 +1,6 @@
 package io.jarnetes.console.store;
 
-import io.jarnetes.etcd.ctl.reader.Pair;
+import io.jarnetes.etcd.access.reader.Pair;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -2,8 +2,8 @@ package io.jarnetes.console.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.etcd.ctl.reader.KeyChange;
-import io.jarnetes.etcd.ctl.reader.Pair;
+import io.jarnetes.etcd.access.reader.KeyChange;
+import io.jarnetes.etcd.access.reader.Pair;
 import io.jarnetes.inspect.writes.Author;
 import io.jarnetes.inspect.writes.Requests.Command;
 import io.jarnetes.inspect.writes.Write;

@@ -3,7 +3,7 @@ package io.jarnetes.console.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.etcd.ctl.reader.Pair;
+import io.jarnetes.etcd.access.reader.Pair;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

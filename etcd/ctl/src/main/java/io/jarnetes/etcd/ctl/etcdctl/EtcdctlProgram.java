@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
+import io.jarnetes.etcd.access.client.Bytes;
 import io.jarnetes.etcd.ctl.command.Runner;
 import io.jarnetes.etcd.ctl.etcdctl.session.Compatibility;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
-import io.jarnetes.etcd.ctl.text.Bytes;
 import java.io.BufferedOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;

@@ -2,7 +2,7 @@ package io.jarnetes.etcd.ctl.etcdctl;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.jarnetes.etcd.ctl.text.Bytes;
+import io.jarnetes.etcd.access.client.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@
  * io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram} is the program, {@code Commands} lists all commands,
  * and the packages below contain them.
  *
- * <p>Words, keys and values are strings of bytes ({@link io.jarnetes.etcd.ctl.text.Bytes}).
+ * <p>Words, keys and values are strings of bytes ({@link io.jarnetes.etcd.access.client.Bytes}).
  * Commands declare their flags when they are called, and load no classes that they don't need,
  * because the start time matters.
  */

@@ -1,10 +1,10 @@
 package io.jarnetes.etcd.ctl.etcdutl;
 
+import io.jarnetes.etcd.access.client.Bytes;
 import io.jarnetes.etcd.ctl.command.ExitException;
-import io.jarnetes.etcd.ctl.text.Bytes;
-import io.jarnetes.etcd.ctl.text.Humanize;
 import io.jarnetes.etcd.ctl.text.Table;
 import io.jarnetes.etcd.storage.mvcc.KeyValueHash;
+import io.jarnetes.text.Humanize;
 import io.jarnetes.text.JsonQuote;
 import java.io.PrintStream;
 import java.util.List;

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.jarnetes.etcd.access.client.Bytes;
 import io.jarnetes.text.JsonQuote;
 import java.math.BigInteger;
 import java.util.Base64;

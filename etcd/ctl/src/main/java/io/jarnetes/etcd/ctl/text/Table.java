@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.ctl.text;
 
+import io.jarnetes.etcd.access.client.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

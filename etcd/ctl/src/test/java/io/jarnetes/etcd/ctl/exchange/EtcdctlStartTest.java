@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.Invocation;
+import io.jarnetes.etcd.access.rpc.BlockingCall;
+import io.jarnetes.etcd.access.rpc.BlockingConnection;
+import io.jarnetes.etcd.access.rpc.Deadline;
+import io.jarnetes.etcd.access.rpc.Wire;
 import io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram;
-import io.jarnetes.etcd.ctl.rpc.BlockingCall;
-import io.jarnetes.etcd.ctl.rpc.BlockingConnection;
-import io.jarnetes.etcd.ctl.rpc.Deadline;
-import io.jarnetes.etcd.ctl.rpc.Wire;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,6 +2,7 @@ package io.jarnetes.etcd.ctl.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.etcd.access.client.Bytes;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,10 +2,10 @@ package io.jarnetes.etcd.extras.v2ctl;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.jarnetes.etcd.ctl.client.ClientConfig;
-import io.jarnetes.etcd.ctl.client.MemberHttp;
+import io.jarnetes.etcd.access.client.ClientConfig;
+import io.jarnetes.etcd.access.client.MemberHttp;
+import io.jarnetes.etcd.access.rpc.Deadline;
 import io.jarnetes.etcd.ctl.command.ExitException;
-import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.net.client.WholeResponse;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.jarnetes.etcd.extras.v2ctl;
 
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
-import io.jarnetes.etcd.ctl.client.ClientConfig.Login;
+import io.jarnetes.etcd.access.client.ClientConfig.Login;
 import io.jarnetes.etcd.ctl.command.ExitException;
 import io.jarnetes.etcd.ctl.text.Json;
 import java.util.LinkedHashMap;

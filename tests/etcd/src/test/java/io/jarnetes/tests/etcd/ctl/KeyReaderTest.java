@@ -4,14 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.etcd.ctl.client.ClientConfig;
+import io.jarnetes.etcd.access.client.ClientConfig;
+import io.jarnetes.etcd.access.reader.KeyReader;
+import io.jarnetes.etcd.access.reader.Pair;
+import io.jarnetes.etcd.access.reader.ReadException;
 import io.jarnetes.etcd.ctl.exchange.Ctl;
 import io.jarnetes.etcd.ctl.exchange.Place;
 import io.jarnetes.etcd.ctl.exchange.Server;
 import io.jarnetes.etcd.ctl.exchange.ServerProgram;
-import io.jarnetes.etcd.ctl.reader.KeyReader;
-import io.jarnetes.etcd.ctl.reader.Pair;
-import io.jarnetes.etcd.ctl.reader.ReadException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

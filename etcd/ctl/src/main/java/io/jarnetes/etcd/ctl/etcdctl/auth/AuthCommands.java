@@ -1,16 +1,16 @@
 package io.jarnetes.etcd.ctl.etcdctl.auth;
 
 import com.google.protobuf.Message;
-import io.jarnetes.etcd.ctl.client.Client;
-import io.jarnetes.etcd.ctl.client.ClientException;
-import io.jarnetes.etcd.ctl.client.Method;
+import io.jarnetes.etcd.access.client.Client;
+import io.jarnetes.etcd.access.client.ClientException;
+import io.jarnetes.etcd.access.client.Method;
+import io.jarnetes.etcd.access.client.Methods;
+import io.jarnetes.etcd.access.rpc.Deadline;
 import io.jarnetes.etcd.ctl.command.Command;
 import io.jarnetes.etcd.ctl.etcdctl.session.Display;
-import io.jarnetes.etcd.ctl.etcdctl.session.Methods;
 import io.jarnetes.etcd.ctl.etcdctl.session.Reply;
 import io.jarnetes.etcd.ctl.etcdctl.session.Session;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
-import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthDisableRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthDisableResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthEnableRequest;

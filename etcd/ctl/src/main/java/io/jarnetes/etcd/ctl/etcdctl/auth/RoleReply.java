@@ -1,11 +1,11 @@
 package io.jarnetes.etcd.ctl.etcdctl.auth;
 
 import com.google.protobuf.Message;
+import io.jarnetes.etcd.access.client.Bytes;
+import io.jarnetes.etcd.access.client.KeyRange;
 import io.jarnetes.etcd.ctl.etcdctl.session.Display;
 import io.jarnetes.etcd.ctl.etcdctl.session.Fields;
-import io.jarnetes.etcd.ctl.etcdctl.session.KeyRange;
 import io.jarnetes.etcd.ctl.etcdctl.session.Reply;
-import io.jarnetes.etcd.ctl.text.Bytes;
 import io.jarnetes.etcd.proto.authpb.Permission;
 import io.jarnetes.etcd.proto.etcdserverpb.AuthRoleGetResponse;
 

@@ -1,26 +1,25 @@
 package io.jarnetes.etcd.ctl.etcdctl.cluster;
 
 import io.jarnetes.base.Load;
-import io.jarnetes.etcd.ctl.client.Client;
-import io.jarnetes.etcd.ctl.client.ClientConfig;
-import io.jarnetes.etcd.ctl.client.ClientLog;
+import io.jarnetes.etcd.access.client.Bytes;
+import io.jarnetes.etcd.access.client.Client;
+import io.jarnetes.etcd.access.client.ClientConfig;
+import io.jarnetes.etcd.access.client.ClientLog;
+import io.jarnetes.etcd.access.client.CurrentMember;
+import io.jarnetes.etcd.access.client.Methods;
+import io.jarnetes.etcd.access.rpc.Deadline;
 import io.jarnetes.etcd.ctl.command.ExitException;
-import io.jarnetes.etcd.ctl.etcdctl.session.Methods;
 import io.jarnetes.etcd.ctl.etcdctl.session.Session;
-import io.jarnetes.etcd.ctl.rpc.Deadline;
-import io.jarnetes.etcd.ctl.text.Bytes;
 import io.jarnetes.etcd.proto.etcdserverpb.StatusRequest;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
 
-/** Chooses the endpoint for a snapshot. All are asked at once, because some may be stopped. */
+/** Chooses the endpoint for a snapshot. */
 final class BestMember {
 
     private final ClientConfig config;
@@ -38,8 +37,7 @@ final class BestMember {
         session.client().close();
         BestMember members = new BestMember(session);
         try {
-            return Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().factory())
-                    .invokeAny(members.config.endpoints().stream().map(members::check).toList());
+            return CurrentMember.first(members.config.endpoints(), members::check, _ -> {}).get();
         } catch (ExecutionException e) {
             String best =
                     members.revisions.entrySet().stream()
@@ -64,24 +62,19 @@ final class BestMember {
         }
     }
 
-    private Callable<String> check(String endpoint) {
-        return () -> {
-            ClientLog silent = new ClientLog(OutputStream.nullOutputStream(), false, "");
-            try (Client client = new Client(config.withEndpoints(List.of(endpoint)), silent)) {
-                revisions.put(
-                        endpoint,
-                        client.call(
-                                        Methods.status(),
-                                        StatusRequest.getDefaultInstance(),
-                                        Deadline.forServer(limit))
-                                .getHeader()
-                                .getRevision());
-                String error = HealthCheck.read(client, Deadline.forServer(limit));
-                if (!error.isEmpty()) {
-                    throw new ExitException(error);
-                }
-                return endpoint;
-            }
-        };
+    private String check(String endpoint) {
+        ClientLog silent = new ClientLog(OutputStream.nullOutputStream(), false, "");
+        try (Client client = new Client(config.withEndpoints(List.of(endpoint)), silent)) {
+            revisions.put(
+                    endpoint,
+                    client.call(
+                                    Methods.status(),
+                                    StatusRequest.getDefaultInstance(),
+                                    Deadline.forServer(limit))
+                            .getHeader()
+                            .getRevision());
+            CurrentMember.check(client, Deadline.forServer(limit));
+            return endpoint;
+        }
     }
 }

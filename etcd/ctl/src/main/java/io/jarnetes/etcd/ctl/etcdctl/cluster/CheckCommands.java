@@ -1,17 +1,17 @@
 package io.jarnetes.etcd.ctl.etcdctl.cluster;
 
 import io.jarnetes.base.flags.Flag;
-import io.jarnetes.etcd.ctl.client.Client;
-import io.jarnetes.etcd.ctl.client.ClientException;
-import io.jarnetes.etcd.ctl.client.Method;
+import io.jarnetes.etcd.access.client.Bytes;
+import io.jarnetes.etcd.access.client.Client;
+import io.jarnetes.etcd.access.client.ClientException;
+import io.jarnetes.etcd.access.client.KeyRange;
+import io.jarnetes.etcd.access.client.Method;
+import io.jarnetes.etcd.access.client.Methods;
+import io.jarnetes.etcd.access.rpc.Deadline;
 import io.jarnetes.etcd.ctl.command.Command;
 import io.jarnetes.etcd.ctl.command.ExitException;
-import io.jarnetes.etcd.ctl.etcdctl.session.KeyRange;
-import io.jarnetes.etcd.ctl.etcdctl.session.Methods;
 import io.jarnetes.etcd.ctl.etcdctl.session.Session;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
-import io.jarnetes.etcd.ctl.rpc.Deadline;
-import io.jarnetes.etcd.ctl.text.Bytes;
 import io.jarnetes.etcd.proto.etcdserverpb.CompactionRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.DefragmentRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.DeleteRangeRequest;

@@ -1,13 +1,13 @@
 package io.jarnetes.etcd.ctl.etcdctl.cluster;
 
 import com.google.protobuf.Message;
-import io.jarnetes.etcd.ctl.client.Method;
+import io.jarnetes.etcd.access.client.Bytes;
+import io.jarnetes.etcd.access.client.Method;
 import io.jarnetes.etcd.ctl.command.Command;
 import io.jarnetes.etcd.ctl.etcdctl.session.Display;
 import io.jarnetes.etcd.ctl.etcdctl.session.Reply;
 import io.jarnetes.etcd.ctl.etcdctl.session.Session;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
-import io.jarnetes.etcd.ctl.text.Bytes;
 import io.jarnetes.etcd.proto.etcdserverpb.DowngradeRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.DowngradeRequest.DowngradeAction;
 import io.jarnetes.etcd.proto.etcdserverpb.DowngradeResponse;

@@ -1,14 +1,14 @@
 package io.jarnetes.etcd.ctl.etcdctl.cluster;
 
+import io.jarnetes.etcd.access.client.Bytes;
 import io.jarnetes.etcd.ctl.etcdctl.session.Display;
 import io.jarnetes.etcd.ctl.etcdctl.session.Fields;
 import io.jarnetes.etcd.ctl.etcdctl.session.Reply;
-import io.jarnetes.etcd.ctl.text.Bytes;
-import io.jarnetes.etcd.ctl.text.Humanize;
 import io.jarnetes.etcd.ctl.text.Table;
 import io.jarnetes.etcd.proto.etcdserverpb.HashKVResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.StatusResponse;
 import io.jarnetes.text.GoDuration;
+import io.jarnetes.text.Humanize;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,16 +1,16 @@
 package io.jarnetes.etcd.ctl.etcdctl.cluster;
 
-import io.jarnetes.etcd.ctl.client.Client;
-import io.jarnetes.etcd.ctl.client.ClientException;
+import io.jarnetes.etcd.access.client.Bytes;
+import io.jarnetes.etcd.access.client.Client;
+import io.jarnetes.etcd.access.client.ClientException;
+import io.jarnetes.etcd.access.client.CurrentMember;
+import io.jarnetes.etcd.access.client.Methods;
+import io.jarnetes.etcd.access.rpc.Deadline;
 import io.jarnetes.etcd.ctl.command.ExitException;
-import io.jarnetes.etcd.ctl.etcdctl.session.Methods;
 import io.jarnetes.etcd.ctl.etcdctl.session.Session;
-import io.jarnetes.etcd.ctl.rpc.Deadline;
-import io.jarnetes.etcd.ctl.text.Bytes;
 import io.jarnetes.etcd.proto.etcdserverpb.AlarmRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.AlarmRequest.AlarmAction;
 import io.jarnetes.etcd.proto.etcdserverpb.AlarmResponse;
-import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -19,7 +19,6 @@ import java.util.stream.Collectors;
  * Checks that one endpoint answers a read that a quorum has confirmed, and that no alarm is raised.
  */
 final class HealthCheck {
-    private static final String DENIED = "etcdserver: permission denied";
 
     private HealthCheck() {}
 
@@ -38,16 +37,12 @@ final class HealthCheck {
     }
 
     /** Returns the error of a read that needs a quorum; empty if there is none. */
-    static String read(Client client, Deadline deadline) {
+    private static String read(Client client, Deadline deadline) {
         try {
-            client.call(
-                    Methods.range(),
-                    RangeRequest.newBuilder().setKey(Bytes.raw("health")).build(),
-                    deadline);
+            CurrentMember.check(client, deadline);
             return "";
         } catch (ClientException e) {
-            // A denied permission also proves that a quorum works.
-            return e.text().equals(DENIED) ? "" : Bytes.of(e.text());
+            return Bytes.of(e.text());
         }
     }
 

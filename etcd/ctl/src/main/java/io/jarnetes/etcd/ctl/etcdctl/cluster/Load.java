@@ -1,13 +1,13 @@
 package io.jarnetes.etcd.ctl.etcdctl.cluster;
 
 import com.google.protobuf.ByteString;
-import io.jarnetes.etcd.ctl.client.Client;
-import io.jarnetes.etcd.ctl.client.ClientException;
-import io.jarnetes.etcd.ctl.client.Method;
+import io.jarnetes.etcd.access.client.Bytes;
+import io.jarnetes.etcd.access.client.Client;
+import io.jarnetes.etcd.access.client.ClientException;
+import io.jarnetes.etcd.access.client.Method;
+import io.jarnetes.etcd.access.rpc.Deadline;
 import io.jarnetes.etcd.ctl.command.ExitException;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
-import io.jarnetes.etcd.ctl.rpc.Deadline;
-import io.jarnetes.etcd.ctl.text.Bytes;
 import io.jarnetes.etcd.proto.etcdserverpb.PutRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.PutResponse;
 import java.time.Duration;

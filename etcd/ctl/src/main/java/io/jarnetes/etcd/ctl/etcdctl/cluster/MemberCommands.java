@@ -1,17 +1,17 @@
 package io.jarnetes.etcd.ctl.etcdctl.cluster;
 
 import io.jarnetes.base.flags.Flag;
-import io.jarnetes.etcd.ctl.client.Method;
+import io.jarnetes.etcd.access.client.Bytes;
+import io.jarnetes.etcd.access.client.Method;
+import io.jarnetes.etcd.access.client.Methods;
 import io.jarnetes.etcd.ctl.command.Command;
 import io.jarnetes.etcd.ctl.etcdctl.keys.GetCommand;
 import io.jarnetes.etcd.ctl.etcdctl.session.Display;
-import io.jarnetes.etcd.ctl.etcdctl.session.Methods;
 import io.jarnetes.etcd.ctl.etcdctl.session.Numbers;
 import io.jarnetes.etcd.ctl.etcdctl.session.Reply;
 import io.jarnetes.etcd.ctl.etcdctl.session.Session;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
 import io.jarnetes.etcd.ctl.etcdutl.PeerUrls;
-import io.jarnetes.etcd.ctl.text.Bytes;
 import io.jarnetes.etcd.proto.etcdserverpb.Member;
 import io.jarnetes.etcd.proto.etcdserverpb.MemberAddRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.MemberAddResponse;

@@ -1,10 +1,10 @@
 package io.jarnetes.etcd.ctl.etcdctl.cluster;
 
 import com.google.protobuf.Message;
+import io.jarnetes.etcd.access.client.Bytes;
 import io.jarnetes.etcd.ctl.etcdctl.session.Display;
 import io.jarnetes.etcd.ctl.etcdctl.session.Fields;
 import io.jarnetes.etcd.ctl.etcdctl.session.Reply;
-import io.jarnetes.etcd.ctl.text.Bytes;
 import io.jarnetes.etcd.ctl.text.Table;
 import io.jarnetes.etcd.proto.etcdserverpb.Member;
 import io.jarnetes.etcd.proto.etcdserverpb.MemberAddResponse;

@@ -1,7 +1,7 @@
 package io.jarnetes.etcd.ctl.etcdctl.cluster;
 
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
-import io.jarnetes.etcd.ctl.text.Humanize;
+import io.jarnetes.text.Humanize;
 import java.io.Console;
 
 /** Shows a progress bar on standard error if that is a terminal. */

@@ -2,7 +2,7 @@ package io.jarnetes.etcd.ctl.etcdctl.cluster;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.jarnetes.etcd.ctl.client.MemberHttp;
+import io.jarnetes.etcd.access.client.MemberHttp;
 import io.jarnetes.etcd.ctl.command.ExitException;
 import io.jarnetes.etcd.ctl.etcdctl.session.Session;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;

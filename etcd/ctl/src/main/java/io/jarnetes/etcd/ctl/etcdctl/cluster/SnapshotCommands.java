@@ -2,14 +2,14 @@ package io.jarnetes.etcd.ctl.etcdctl.cluster;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flags;
+import io.jarnetes.etcd.access.client.Bytes;
+import io.jarnetes.etcd.access.rpc.Deadline;
 import io.jarnetes.etcd.ctl.command.Command;
 import io.jarnetes.etcd.ctl.command.ExitException;
 import io.jarnetes.etcd.ctl.etcdctl.session.Session;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
 import io.jarnetes.etcd.ctl.etcdctl.session.UpVariables;
 import io.jarnetes.etcd.ctl.etcdutl.SnapshotFiles;
-import io.jarnetes.etcd.ctl.rpc.Deadline;
-import io.jarnetes.etcd.ctl.text.Bytes;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

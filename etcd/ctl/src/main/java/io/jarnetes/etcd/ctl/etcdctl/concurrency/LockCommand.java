@@ -1,8 +1,8 @@
 package io.jarnetes.etcd.ctl.etcdctl.concurrency;
 
 import io.jarnetes.base.flags.Flag;
-import io.jarnetes.etcd.ctl.client.Client;
-import io.jarnetes.etcd.ctl.client.ClientException;
+import io.jarnetes.etcd.access.client.Client;
+import io.jarnetes.etcd.access.client.ClientException;
 import io.jarnetes.etcd.ctl.command.Command;
 import io.jarnetes.etcd.ctl.command.ExitException;
 import io.jarnetes.etcd.ctl.etcdctl.keys.KeyReplies;

@@ -1,15 +1,15 @@
 package io.jarnetes.etcd.ctl.etcdctl.concurrency;
 
 import com.google.protobuf.ByteString;
-import io.jarnetes.etcd.ctl.client.Client;
-import io.jarnetes.etcd.ctl.client.ClientException;
-import io.jarnetes.etcd.ctl.client.LeaseKeeper;
-import io.jarnetes.etcd.ctl.client.Method;
-import io.jarnetes.etcd.ctl.client.Watch;
-import io.jarnetes.etcd.ctl.etcdctl.session.KeyRange;
-import io.jarnetes.etcd.ctl.etcdctl.session.Methods;
-import io.jarnetes.etcd.ctl.rpc.Deadline;
-import io.jarnetes.etcd.ctl.text.Bytes;
+import io.jarnetes.etcd.access.client.Bytes;
+import io.jarnetes.etcd.access.client.Client;
+import io.jarnetes.etcd.access.client.ClientException;
+import io.jarnetes.etcd.access.client.KeyRange;
+import io.jarnetes.etcd.access.client.LeaseKeeper;
+import io.jarnetes.etcd.access.client.Method;
+import io.jarnetes.etcd.access.client.Methods;
+import io.jarnetes.etcd.access.client.Watch;
+import io.jarnetes.etcd.access.rpc.Deadline;
 import io.jarnetes.etcd.proto.etcdserverpb.Compare;
 import io.jarnetes.etcd.proto.etcdserverpb.Compare.CompareResult;
 import io.jarnetes.etcd.proto.etcdserverpb.Compare.CompareTarget;

@@ -1,8 +1,8 @@
 package io.jarnetes.etcd.ctl.etcdctl.keys;
 
+import io.jarnetes.etcd.access.client.Bytes;
 import io.jarnetes.etcd.ctl.command.ExitException;
 import io.jarnetes.etcd.ctl.etcdctl.session.Numbers;
-import io.jarnetes.etcd.ctl.text.Bytes;
 import io.jarnetes.etcd.proto.etcdserverpb.Compare;
 import io.jarnetes.etcd.proto.etcdserverpb.Compare.CompareResult;
 import io.jarnetes.etcd.proto.etcdserverpb.Compare.CompareTarget;

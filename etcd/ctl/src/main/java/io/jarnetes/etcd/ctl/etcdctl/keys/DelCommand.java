@@ -2,9 +2,9 @@ package io.jarnetes.etcd.ctl.etcdctl.keys;
 
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
-import io.jarnetes.etcd.ctl.client.Method;
+import io.jarnetes.etcd.access.client.KeyRange;
+import io.jarnetes.etcd.access.client.Method;
 import io.jarnetes.etcd.ctl.command.Command;
-import io.jarnetes.etcd.ctl.etcdctl.session.KeyRange;
 import io.jarnetes.etcd.ctl.etcdctl.session.Session;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
 import io.jarnetes.etcd.proto.etcdserverpb.DeleteRangeRequest;

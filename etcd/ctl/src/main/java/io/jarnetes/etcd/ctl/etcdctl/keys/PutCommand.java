@@ -2,13 +2,13 @@ package io.jarnetes.etcd.ctl.etcdctl.keys;
 
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
-import io.jarnetes.etcd.ctl.client.Method;
+import io.jarnetes.etcd.access.client.Bytes;
+import io.jarnetes.etcd.access.client.Method;
 import io.jarnetes.etcd.ctl.command.Command;
 import io.jarnetes.etcd.ctl.etcdctl.session.Numbers;
 import io.jarnetes.etcd.ctl.etcdctl.session.Session;
 import io.jarnetes.etcd.ctl.etcdctl.session.Terminal;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
-import io.jarnetes.etcd.ctl.text.Bytes;
 import io.jarnetes.etcd.proto.etcdserverpb.PutRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.PutResponse;
 import java.util.List;

@@ -2,13 +2,13 @@ package io.jarnetes.etcd.ctl.etcdctl.keys;
 
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
-import io.jarnetes.etcd.ctl.client.Method;
+import io.jarnetes.etcd.access.client.Method;
+import io.jarnetes.etcd.access.rpc.Deadline;
 import io.jarnetes.etcd.ctl.command.Command;
 import io.jarnetes.etcd.ctl.command.ExitException;
 import io.jarnetes.etcd.ctl.etcdctl.session.Session;
 import io.jarnetes.etcd.ctl.etcdctl.session.Terminal;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
-import io.jarnetes.etcd.ctl.rpc.Deadline;
 import io.jarnetes.etcd.proto.etcdserverpb.RequestOp;
 import io.jarnetes.etcd.proto.etcdserverpb.TxnRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.TxnResponse;

@@ -1,8 +1,9 @@
 package io.jarnetes.etcd.ctl.etcdctl.keys;
 
 import com.google.protobuf.Message;
-import io.jarnetes.etcd.ctl.client.ClientException;
-import io.jarnetes.etcd.ctl.client.Watch;
+import io.jarnetes.etcd.access.client.Bytes;
+import io.jarnetes.etcd.access.client.ClientException;
+import io.jarnetes.etcd.access.client.Watch;
 import io.jarnetes.etcd.ctl.command.ExitException;
 import io.jarnetes.etcd.ctl.etcdctl.session.ChildExit;
 import io.jarnetes.etcd.ctl.etcdctl.session.Display;
@@ -10,7 +11,6 @@ import io.jarnetes.etcd.ctl.etcdctl.session.Fields;
 import io.jarnetes.etcd.ctl.etcdctl.session.Reply;
 import io.jarnetes.etcd.ctl.etcdctl.session.Session;
 import io.jarnetes.etcd.ctl.etcdctl.session.Tool;
-import io.jarnetes.etcd.ctl.text.Bytes;
 import io.jarnetes.etcd.proto.etcdserverpb.WatchResponse;
 import io.jarnetes.etcd.proto.mvccpb.Event;
 import io.jarnetes.text.GoQuote;

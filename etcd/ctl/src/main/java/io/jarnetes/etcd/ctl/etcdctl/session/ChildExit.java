@@ -1,6 +1,6 @@
 package io.jarnetes.etcd.ctl.etcdctl.session;
 
-import io.jarnetes.etcd.ctl.text.Bytes;
+import io.jarnetes.etcd.access.client.Bytes;
 import io.jarnetes.os.Platform;
 import io.jarnetes.text.GoQuote;
 import java.io.File;

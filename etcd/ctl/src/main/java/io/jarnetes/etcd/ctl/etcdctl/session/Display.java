@@ -1,7 +1,7 @@
 package io.jarnetes.etcd.ctl.etcdctl.session;
 
+import io.jarnetes.etcd.access.client.Bytes;
 import io.jarnetes.etcd.ctl.command.ExitException;
-import io.jarnetes.etcd.ctl.text.Bytes;
 import io.jarnetes.etcd.ctl.text.Json;
 import io.jarnetes.etcd.proto.mvccpb.KeyValue;
 import java.io.PrintStream;

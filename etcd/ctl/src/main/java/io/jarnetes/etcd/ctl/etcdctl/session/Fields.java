@@ -1,6 +1,6 @@
 package io.jarnetes.etcd.ctl.etcdctl.session;
 
-import io.jarnetes.etcd.ctl.text.Bytes;
+import io.jarnetes.etcd.access.client.Bytes;
 import io.jarnetes.etcd.proto.etcdserverpb.ResponseHeader;
 import io.jarnetes.etcd.proto.mvccpb.KeyValue;
 import io.jarnetes.text.GoQuote;

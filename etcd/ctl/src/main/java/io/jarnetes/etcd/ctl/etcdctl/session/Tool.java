@@ -1,7 +1,7 @@
 package io.jarnetes.etcd.ctl.etcdctl.session;
 
 import io.jarnetes.base.Invocation;
-import io.jarnetes.etcd.ctl.client.Client;
+import io.jarnetes.etcd.access.client.Client;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.jarnetes.etcd.ctl.etcdctl.session;
 
 import io.jarnetes.base.Failure;
-import io.jarnetes.etcd.ctl.client.Security;
-import io.jarnetes.etcd.ctl.text.Bytes;
+import io.jarnetes.etcd.access.client.Bytes;
+import io.jarnetes.etcd.access.client.Security;
 import io.jarnetes.text.Shell;
 import io.jarnetes.text.pem.TlsException;
 import java.nio.file.Files;
