@@ -37,8 +37,7 @@ class ScenariosTest {
     private static final int MOST_SECONDS = 3600;
 
     /** Only the tests that always run cover this code. */
-    private static final List<String> WITHOUT_FEATURE =
-            List.of("hack/benchmarks/", "lib/text/", "tests/");
+    private static final List<String> WITHOUT_FEATURE = List.of("hack/benchmarks/", "tests/");
 
     private static final List<Scenario<Integer>> CASES =
             IntStream.range(0, 30)
