@@ -23,7 +23,7 @@ public record ConsoleProbe(Control control, Prompt prompt) implements Probe {
 
     @Override
     public List<MemberState> members() {
-        return control.members().states(control.components().statuses());
+        return control.memberStates();
     }
 
     @Override

@@ -129,7 +129,7 @@ public final class Control {
             }
             return;
         }
-        List<MemberState> all = members.states(components.statuses());
+        List<MemberState> all = memberStates();
         List<String> names = all.stream().map(MemberState::name).toList();
         if (!names.contains(name)) {
             checkOther(action, name, names);
@@ -188,10 +188,14 @@ public final class Control {
         return members.probe(name).orElseThrow();
     }
 
+    List<MemberState> memberStates() {
+        return members.states(components.statuses());
+    }
+
     /** What is broken on purpose now. This never waits for a request. */
     public Map<String, Set<Fault>> faults() {
         Map<String, Set<Fault>> faults = new TreeMap<>();
-        for (MemberState member : members.states(components.statuses())) {
+        for (MemberState member : memberStates()) {
             Set<Fault> own = Fault.of(member);
             if (!own.isEmpty()) {
                 faults.put(member.name(), own);

@@ -283,7 +283,7 @@ public record Manifests(Path dir) {
     /**
      * Deletes the last healthy manifest of a removed member. A new member of that name then gets a
      * first manifest, unless the user has one for it. The user's manifest stays, as on a real node,
-     * and is copied to {@code static-pods/removed}, where scripts expect it.
+     * and is copied to {@code static-pods/removed}.
      */
     public void forget(String member) {
         if (Files.notExists(lastHealthy(member))) {

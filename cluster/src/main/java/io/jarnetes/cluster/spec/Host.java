@@ -6,7 +6,7 @@ import java.util.Map;
 /** Who runs a control plane. That decides what happens if it can't become ready. */
 public enum Host {
     TERMINAL,
-    /** Nobody reads the output, so {@code up} doesn't wait long for a repair. */
+    /** No person watches the output, so {@code up} doesn't wait long for a repair. */
     SCRIPT,
     /** The second process of {@code up --detach}. */
     DETACHED,

@@ -29,17 +29,21 @@ public enum Fault {
         this.undo = undo;
     }
 
-    /** Those of a member of etcd. A stopped one has none, because its component says so. */
+    /** The faults of a member of etcd. STOPPED isn't among them; its component's state has that. */
     public static Set<Fault> of(MemberState member) {
-        Set<Fault> faults = EnumSet.allOf(Fault.class);
-        faults.removeIf(fault ->
-                !switch (fault) {
-                    case STOPPED -> false;
-                    case PAUSED -> member.run() == MemberState.Run.PAUSED;
-                    case KILLED -> member.run() == MemberState.Run.KILLED;
-                    case CUT_OFF -> member.cut();
-                    case SLOWED -> member.delayMillis() > 0;
-                });
+        Set<Fault> faults = EnumSet.noneOf(Fault.class);
+        if (member.run() == MemberState.Run.PAUSED) {
+            faults.add(PAUSED);
+        }
+        if (member.run() == MemberState.Run.KILLED) {
+            faults.add(KILLED);
+        }
+        if (member.cut()) {
+            faults.add(CUT_OFF);
+        }
+        if (member.delayMillis() > 0) {
+            faults.add(SLOWED);
+        }
         return faults;
     }
 

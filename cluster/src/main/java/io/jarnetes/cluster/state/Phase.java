@@ -14,7 +14,7 @@ public enum Phase {
     STOPPING,
     STOPPED;
 
-    /** Whether the start has ended well. Only {@code status} knows whether all is still well. */
+    /** Whether the cluster has become ready. Only {@code status} checks whether it still works. */
     public boolean wasReady() {
         return this == READY || this == BROKEN;
     }

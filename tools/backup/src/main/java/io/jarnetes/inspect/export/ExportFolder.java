@@ -79,7 +79,7 @@ public final class ExportFolder {
         return lines;
     }
 
-    /** These steps have the number 0, because people's scripts know the numbers of the others. */
+    /** These steps have the number 0, because the manual shows the numbers of the others. */
     private void takePrecautions(List<Item> items) throws IOException {
         Path file = dir.resolve("0-save" + extension());
         Script save = precautions.retain(file);
@@ -176,7 +176,7 @@ public final class ExportFolder {
             }
         }
         if (!changed.isEmpty()) {
-            // People's scripts may run this step without the step save.
+            // This step removes fields for good, so it doesn't rely on the step save.
             undo.saveFirst(parts.names(changed), parts.add("before", ""));
         }
         run("undo", undo);
