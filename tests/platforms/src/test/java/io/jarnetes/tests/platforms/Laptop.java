@@ -65,8 +65,19 @@ final class Laptop implements AutoCloseable {
     /** Runs a script, which must succeed, and returns its output. */
     String ok(String script) {
         Tools.Result result = run(script);
-        assertThat(result.status()).as(script + "\n" + result.output()).isZero();
+        assertThat(result.status()).as(() -> script + "\n" + result.output() + servers()).isZero();
         return result.output();
+    }
+
+    /** A client's time-out doesn't tell whether its server has ended, or why. */
+    private String servers() {
+        return run("""
+        for file in $(ls -t /*.pid | head -n 1); do
+          tail -n 5 ${file%.pid}.log | sed 's/.*"msg"://'
+          kill -0 $(< $file) 2> /dev/null && echo "$file runs" || echo "$file has ended"
+        done
+        """)
+                .output();
     }
 
     /**
