@@ -34,6 +34,12 @@
     </dependency>
     <dependency>
       <groupId>io.jarnetes</groupId>
+      <artifactId>etcd-server</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.jarnetes</groupId>
       <artifactId>tests-support</artifactId>
       <scope>test</scope>
     </dependency>

@@ -3,20 +3,17 @@ package io.jarnetes.launcher.cli;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.base.Invocation;
 import io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram;
-import io.jarnetes.etcd.server.program.EtcdProgram;
+import io.jarnetes.etcd.server.start.Place;
+import io.jarnetes.etcd.server.start.Server;
+import io.jarnetes.etcd.server.start.ServerProgram;
 import io.jarnetes.launcher.Commands;
-import io.jarnetes.tests.support.Eventually;
-import io.jarnetes.tests.support.TestPorts;
 import java.io.ByteArrayInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import javax.crypto.Cipher;
 import javax.crypto.spec.SecretKeySpec;
@@ -31,44 +28,21 @@ public @TestInstance(TestInstance.Lifecycle.PER_CLASS) @SuppressWarnings(
 abstract class WithEtcd {
     private static final byte[] AES_KEY = new byte[32];
 
-    private final List<Integer> ports = TestPorts.take(2);
-    private final String url = "http://127.0.0.1:" + ports.getFirst();
-    private final Map<String, String> env = Map.of("ETCDCTL_ENDPOINTS", url);
-    private final CompletableFuture<Void> stop = new CompletableFuture<>();
-    private FutureTask<Integer> etcd;
+    private Map<String, String> env;
+    private Server etcd;
 
     public Path dir;
 
     @BeforeAll
-    void startEtcd(@TempDir Path folder) throws Exception {
+    void startEtcd(@TempDir Path folder) {
         dir = folder;
-        String peer = "http://127.0.0.1:" + ports.getLast();
-        List<String> args =
-                List.of(
-                        "--data-dir=" + dir.resolve("etcd"),
-                        "--listen-client-urls=" + url,
-                        "--advertise-client-urls=" + url,
-                        "--listen-peer-urls=" + peer,
-                        "--initial-advertise-peer-urls=" + peer,
-                        "--initial-cluster=default=" + peer,
-                        "--log-level=error");
-        etcd =
-                new FutureTask<>(() ->
-                        new EtcdProgram()
-                                .run(new Invocation(args, Map.of(), System.out, System.err, stop)));
-        Thread.ofPlatform().start(etcd);
-        Eventually.until(
-                "etcd",
-                () -> {
-                    etcdctl("", "get any");
-                    return true;
-                });
+        etcd = Server.start(ServerProgram.OURS, Place.free(dir));
+        env = Map.of("ETCDCTL_ENDPOINTS", etcd.place().clientUrl());
     }
 
     @AfterAll
-    void stop() throws Exception {
-        stop.complete(null);
-        etcd.get();
+    void stop() {
+        etcd.close();
     }
 
     /** The flag for a file with the key of {@link #encrypted}. */

@@ -8,7 +8,9 @@ import io.jarnetes.etcd.client.EtcdClient;
 import io.jarnetes.etcd.client.EtcdClientConfig;
 import io.jarnetes.etcd.client.kv.Op;
 import io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram;
-import io.jarnetes.etcd.server.program.EtcdProgram;
+import io.jarnetes.etcd.server.start.Place;
+import io.jarnetes.etcd.server.start.Server;
+import io.jarnetes.etcd.server.start.ServerProgram;
 import io.jarnetes.tests.support.Eventually;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -23,11 +25,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A member in this process. Keys and values have a char for each byte. */
 final class TestEtcd implements AutoCloseable {
@@ -35,37 +34,18 @@ final class TestEtcd implements AutoCloseable {
     final EtcdClient client;
     private final EventLoopGroup loop =
             new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-    private final CompletableFuture<Void> stop = new CompletableFuture<>();
-    private final FutureTask<Integer> running;
+    private final Server server;
 
     /**
      * @param ports a client's and a peer's port for each member of the cluster
      */
     TestEtcd(Path dir, List<Integer> ports, int member, String... flags) {
-        url = url(ports.get(2 * member));
-        String peer = url(ports.get(2 * member + 1));
-        String cluster =
-                IntStream.range(0, ports.size() / 2)
-                        .mapToObj(i -> "m" + i + "=" + url(ports.get(2 * i + 1)))
-                        .collect(Collectors.joining(","));
-        List<String> args =
-                new ArrayList<>(
-                        List.of(
-                                "--name=m" + member,
-                                "--data-dir=" + dir.resolve("m" + member),
-                                "--listen-client-urls=" + url,
-                                "--advertise-client-urls=" + url,
-                                "--listen-peer-urls=" + peer,
-                                "--initial-advertise-peer-urls=" + peer,
-                                "--initial-cluster=" + cluster,
-                                "--max-txn-ops=5000",
-                                "--log-level=error"));
-        args.addAll(List.of(flags));
-        running =
-                new FutureTask<>(() ->
-                        new EtcdProgram()
-                                .run(new Invocation(args, Map.of(), System.out, System.err, stop)));
-        Thread.ofPlatform().start(running);
+        Place place = Place.of(dir, ports, member);
+        url = place.clientUrl();
+        String[] more =
+                Stream.concat(Stream.of("--max-txn-ops=5000"), Stream.of(flags))
+                        .toArray(String[]::new);
+        server = Server.launch(ServerProgram.OURS, place, more);
         client =
                 new EtcdClient(
                         EtcdClientConfig.of(List.of(URI.create(url)), null)
@@ -125,14 +105,10 @@ final class TestEtcd implements AutoCloseable {
 
     @Override
     public void close() {
-        if (stop.complete(null)) {
+        if (!loop.isShuttingDown()) {
             client.close();
             loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
-            try {
-                running.get();
-            } catch (InterruptedException | ExecutionException e) {
-                throw new IllegalStateException(e);
-            }
+            server.close();
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server;
 
+import static io.jarnetes.etcd.server.start.ServerProgram.OURS;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,8 +10,11 @@ import io.jarnetes.etcd.client.EtcdClient;
 import io.jarnetes.etcd.client.EtcdClientConfig;
 import io.jarnetes.etcd.rpc.wire.Http2;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
+import io.jarnetes.etcd.server.start.Place;
+import io.jarnetes.etcd.server.start.Server;
 import io.jarnetes.pki.CertificateAuthority;
 import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.TestPorts;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -19,7 +23,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Scanner;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
@@ -30,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The ways in which clients reach a member. */
 class ClientPortsTest {
     @TempDir Path dir;
+    private final URI other = Place.url(TestPorts.take(1).getFirst());
 
     @Test
     void tlsPortsServeEverythingOverHttp2() throws Exception {
@@ -37,16 +41,16 @@ class ClientPortsTest {
         TestPki.identity(ca, dir.resolve("cert"), dir.resolve("key"), "127.0.0.1");
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(null, new TrustManager[] {Tls.trust(List.of(ca.certificate()), true)}, null);
-        RunningProgram.Place place = RunningProgram.Place.free(dir);
+        Place place = Place.free(dir);
         URI url = TestCluster.url("https", place.client().getPort());
-        URI metrics = TestCluster.url("https", place.other().getPort());
-        List<String> flags =
-                place.flags(
-                        "--listen-client-urls=" + url + "," + place.client(),
-                        "--listen-metrics-urls=" + metrics,
-                        "--cert-file=" + dir.resolve("cert"),
-                        "--key-file=" + dir.resolve("key"));
-        try (var member = RunningProgram.start(Map.of(), flags);
+        URI metrics = TestCluster.url("https", other.getPort());
+        String[] flags = {
+            "--listen-client-urls=" + url + "," + place.client(),
+            "--listen-metrics-urls=" + metrics,
+            "--cert-file=" + dir.resolve("cert"),
+            "--key-file=" + dir.resolve("key")
+        };
+        try (var member = Server.launch(OURS, place, flags);
                 HttpClient http = HttpClient.newBuilder().sslContext(tls).build()) {
             Eventually.until("the port", () -> member.log().contains("serving client traffic"));
             assertThat(ask(http, url, "GET /health", "")).contains("\"health\":\"true\"");
@@ -59,8 +63,7 @@ class ClientPortsTest {
             assertThat(ask(http, url, "POST /v3/maintenance/snapshot", "").length())
                     .isGreaterThan(value.length());
             assertPingsAreAnswered(tls, url);
-            assertThat(RunningProgram.get(place.client(), "/version").body())
-                    .contains("etcdserver");
+            assertThat(TestCluster.get(place.client(), "/version").body()).contains("etcdserver");
         }
     }
 
@@ -91,12 +94,11 @@ class ClientPortsTest {
 
     @Test
     void ourClientTakesTheEndpointsOfGosClient() throws Exception {
-        RunningProgram.assumeUnixSockets();
-        RunningProgram.Place place = RunningProgram.Place.free(dir);
+        TestCluster.assumeUnixSockets();
+        Place place = Place.free(dir);
         String socket = dir.resolve("s").toUri().getPath();
-        List<String> flags =
-                place.flags("--listen-client-urls=" + place.client() + ",unix://" + socket);
-        try (var _ = RunningProgram.start(Map.of(), flags).awaitReady();
+        String[] flags = {"--listen-client-urls=" + place.client() + ",unix://" + socket};
+        try (var _ = Server.launch(OURS, place, flags).awaitServing();
                 EtcdRuntime runtime = EtcdRuntime.create(1)) {
             for (String form :
                     List.of(place.client().getAuthority(), "unix://" + socket, "unix:" + socket)) {

@@ -15,6 +15,7 @@ import io.jarnetes.etcd.proto.etcdserverpb.MaintenanceGrpc;
 import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
 import io.jarnetes.etcd.server.member.EtcdMember;
 import io.jarnetes.etcd.server.program.TestConfigs;
+import io.jarnetes.etcd.server.start.Place;
 import io.jarnetes.tests.support.Eventually;
 import java.net.URI;
 import java.nio.file.Path;
@@ -61,7 +62,7 @@ class DowngradeTest {
                     .hasMessageMatching(
                             ".*etcdserver: (cluster has a downgrade job in progress|invalid downgrade target version)");
             awaitVersion(cluster, "3.5.0");
-            assertThat(RunningProgram.get(endpoint, "/version").body())
+            assertThat(TestCluster.get(endpoint, "/version").body())
                     .contains("\"storage\":\"3.5.0\"");
             assertNobodyJoins(cluster);
             for (int i = 0; i < 3; i++) {
@@ -81,7 +82,7 @@ class DowngradeTest {
     }
 
     private void assertNobodyJoins(TestCluster cluster) throws Exception {
-        var place = RunningProgram.Place.free(dir);
+        var place = Place.free(dir);
         int added =
                 cluster.add(
                         TestConfigs.member("new", place.data(), place.client(), place.peer())

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.etcd.client.EtcdClient;
 import io.jarnetes.etcd.server.program.TestConfigs;
+import io.jarnetes.etcd.server.start.Place;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,7 @@ class LearnerTest {
     @Test
     void aLearnerNeitherVotesEarlyNorLeadsNorTakesWrites() throws Exception {
         try (TestCluster cluster = TestCluster.plain(dir, 1).startAll()) {
-            var place = RunningProgram.Place.free(dir);
+            var place = Place.free(dir);
             EtcdClient leader = cluster.client();
             long id = await(admin(leader).add(List.of(place.peer().toString()), true)).getID();
             assertThatThrownBy(() -> await(admin(leader).promote(id)))

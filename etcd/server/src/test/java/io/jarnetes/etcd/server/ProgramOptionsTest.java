@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server;
 
+import static io.jarnetes.etcd.server.start.ServerProgram.OURS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,7 +9,9 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
 import io.jarnetes.etcd.proto.etcdserverpb.KVGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
-import io.jarnetes.etcd.server.RunningProgram.Place;
+import io.jarnetes.etcd.server.start.Place;
+import io.jarnetes.etcd.server.start.Server;
+import io.jarnetes.tests.support.TestPorts;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -34,9 +37,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests flags and variables by their effect on a running member. */
 class ProgramOptionsTest {
     @TempDir Path dir;
+    private final URI other = Place.url(TestPorts.take(1).getFirst());
 
-    private RunningProgram start(Place place, Map<String, String> env, String... more) {
-        return RunningProgram.start(env, place.flags(more)).awaitReady();
+    private Server start(Place place, Map<String, String> env, String... more) {
+        return Server.start(OURS.withEnv(env), place, more);
     }
 
     private static long count(URI client, Metadata metadata) {
@@ -74,13 +78,12 @@ class ProgramOptionsTest {
     @Test
     void httpCanHaveSeparateAddresses() throws Exception {
         Place place = Place.free(dir);
-        try (RunningProgram etcd =
-                start(place, Map.of(), "--listen-client-http-urls=" + place.other())) {
-            assertThat(RunningProgram.get(place.other(), "/health").statusCode()).isEqualTo(200);
-            assertThat(post(place.other(), "/v3/kv/range", "{\"key\":\"YQ==\"}").statusCode())
+        try (Server etcd = start(place, Map.of(), "--listen-client-http-urls=" + other)) {
+            assertThat(TestCluster.get(other, "/health").statusCode()).isEqualTo(200);
+            assertThat(post(other, "/v3/kv/range", "{\"key\":\"YQ==\"}").statusCode())
                     .isEqualTo(200);
             assertThat(count(place.client(), new Metadata())).isZero();
-            assertThatThrownBy(() -> RunningProgram.get(place.client(), "/health"))
+            assertThatThrownBy(() -> TestCluster.get(place.client(), "/health"))
                     .isInstanceOf(IOException.class);
         }
     }
@@ -88,13 +91,12 @@ class ProgramOptionsTest {
     @Test
     void metricsUrlsServeNothingButMetricsAndHealth() throws Exception {
         Place place = Place.free(dir);
-        try (RunningProgram etcd =
-                start(place, Map.of(), "--listen-metrics-urls=" + place.other())) {
-            assertThat(RunningProgram.get(place.other(), "/metrics").statusCode()).isEqualTo(200);
-            assertThat(RunningProgram.get(place.other(), "/health").statusCode()).isEqualTo(200);
-            assertThat(RunningProgram.get(place.other(), "/readyz").statusCode()).isEqualTo(200);
-            assertThat(RunningProgram.get(place.other(), "/version").statusCode()).isEqualTo(404);
-            assertThat(post(place.other(), "/v3/kv/range", "{\"key\":\"YQ==\"}").statusCode())
+        try (Server etcd = start(place, Map.of(), "--listen-metrics-urls=" + other)) {
+            assertThat(TestCluster.get(other, "/metrics").statusCode()).isEqualTo(200);
+            assertThat(TestCluster.get(other, "/health").statusCode()).isEqualTo(200);
+            assertThat(TestCluster.get(other, "/readyz").statusCode()).isEqualTo(200);
+            assertThat(TestCluster.get(other, "/version").statusCode()).isEqualTo(404);
+            assertThat(post(other, "/v3/kv/range", "{\"key\":\"YQ==\"}").statusCode())
                     .isEqualTo(404);
         }
     }
@@ -103,7 +105,7 @@ class ProgramOptionsTest {
     @Test
     void longMetadataIsAccepted() throws Exception {
         Place place = Place.free(dir);
-        try (RunningProgram etcd = start(place, Map.of())) {
+        try (Server etcd = start(place, Map.of())) {
             String token = "x".repeat(200_000);
             Metadata metadata = new Metadata();
             metadata.put(Metadata.Key.of("other", Metadata.ASCII_STRING_MARSHALLER), token);
@@ -125,7 +127,7 @@ class ProgramOptionsTest {
         Place place = Place.free(dir);
         Map<String, String> env =
                 Map.of("ETCD_MAX_TXN_OPS", "7", "ETCD_NONSENSE", "x", "ETCD_ROOT_PASSWORD", "pw5");
-        try (RunningProgram etcd = start(place, env)) {
+        try (Server etcd = start(place, env)) {
             assertThat(etcd.log().lines())
                     .anyMatch(line ->
                             line.contains(
@@ -143,7 +145,7 @@ class ProgramOptionsTest {
     @Test
     void debugLogsEveryRequestWithoutItsValue() throws Exception {
         Place place = Place.free(dir);
-        try (RunningProgram etcd = start(place, Map.of(), "--log-level=debug")) {
+        try (Server etcd = start(place, Map.of(), "--log-level=debug")) {
             post(place.client(), "/v3/kv/put", "{\"key\":\"YQ==\",\"value\":\"c2VjcmV0\"}");
             assertThat(etcd.log().lines().filter(line -> line.contains("\"request stats\"")))
                     .singleElement()
@@ -158,7 +160,7 @@ class ProgramOptionsTest {
     @Test
     void slowRequestsAreLoggedAsWarnings() throws Exception {
         Place place = Place.free(dir);
-        try (RunningProgram etcd = start(place, Map.of(), "--warning-unary-request-duration=1ns")) {
+        try (Server etcd = start(place, Map.of(), "--warning-unary-request-duration=1ns")) {
             count(place.client(), new Metadata());
             assertThat(etcd.log().lines())
                     .anyMatch(line ->
@@ -170,14 +172,14 @@ class ProgramOptionsTest {
     @Test
     void corsOriginsAndHostNamesAreChecked() throws Exception {
         Place place = Place.free(dir);
-        try (RunningProgram etcd =
+        try (Server etcd =
                 start(
                         place,
                         Map.of(),
                         "--cors=http://good.example.com:80",
                         "--host-whitelist=localhost",
                         "--enable-grpc-gateway=false")) {
-            HttpResponse<String> refused = RunningProgram.get(place.client(), "/version");
+            HttpResponse<String> refused = TestCluster.get(place.client(), "/version");
             assertThat(refused.statusCode()).isEqualTo(421);
             assertThat(refused.body()).contains("etcd --host-whitelist \"127.0.0.1\"");
             URI named = URI.create("http://localhost:" + place.client().getPort());
@@ -200,13 +202,13 @@ class ProgramOptionsTest {
     void logsAreWrittenInConsoleFormatToRotatedFiles() throws Exception {
         Place place = Place.free(dir);
         Path log = dir.resolve("etcd.log");
-        try (RunningProgram etcd =
-                RunningProgram.start(
-                        Map.of(),
-                        place.flags(
-                                "--log-outputs=" + log,
-                                "--log-format=console",
-                                "--enable-log-rotation"))) {
+        try (Server etcd =
+                Server.launch(
+                        OURS,
+                        place,
+                        "--log-outputs=" + log,
+                        "--log-format=console",
+                        "--enable-log-rotation")) {
             io.jarnetes.tests.support.Eventually.until(
                     "the member to serve clients",
                     () -> Files.readString(log).contains("\tready to serve client requests"));
@@ -220,13 +222,12 @@ class ProgramOptionsTest {
         try (ServerSocket other = new ServerSocket()) {
             other.setOption(java.net.StandardSocketOptions.SO_REUSEPORT, true);
             other.bind(new java.net.InetSocketAddress("127.0.0.1", place.client().getPort()));
-            try (RunningProgram refused = RunningProgram.start(Map.of(), place.flags())) {
+            try (Server refused = Server.launch(OURS, place)) {
                 assertThat(refused.awaitEnd()).isEqualTo(1);
             }
-            RunningProgram shared =
-                    RunningProgram.start(Map.of(), place.flags("--socket-reuse-port"));
+            Server shared = Server.launch(OURS, place, "--socket-reuse-port");
             try (shared) {
-                shared.awaitReady();
+                shared.awaitServing();
             }
         }
     }
@@ -234,8 +235,7 @@ class ProgramOptionsTest {
     @Test
     @EnabledOnOs(OS.WINDOWS)
     void soReusePortIsRefusedWhereItDoesNotExist() throws Exception {
-        try (RunningProgram refused =
-                RunningProgram.start(Map.of(), Place.free(dir).flags("--socket-reuse-port"))) {
+        try (Server refused = Server.launch(OURS, Place.free(dir), "--socket-reuse-port")) {
             assertThat(refused.awaitEnd()).isEqualTo(1);
             assertThat(refused.log()).contains("--socket-reuse-port is not supported");
         }
@@ -243,18 +243,13 @@ class ProgramOptionsTest {
 
     @Test
     void clientsCanUseAUnixSocket() throws Exception {
-        RunningProgram.assumeUnixSockets();
+        TestCluster.assumeUnixSockets();
         Place place = Place.free(dir);
         Path path = dir.resolve("etcd.sock");
-        List<String> flags =
-                new java.util.ArrayList<>(
-                        place.flags(
-                                "--listen-client-urls="
-                                        + place.client()
-                                        + ",unix://"
-                                        + path.toUri().getRawPath()));
+        String urls =
+                "--listen-client-urls=" + place.client() + ",unix://" + path.toUri().getRawPath();
         for (int start = 0; start < 2; start++) {
-            try (RunningProgram etcd = RunningProgram.start(Map.of(), flags).awaitReady();
+            try (Server etcd = Server.start(OURS, place, urls);
                     SocketChannel socket = SocketChannel.open(UnixDomainSocketAddress.of(path))) {
                 socket.write(
                         StandardCharsets.US_ASCII.encode(
@@ -288,11 +283,11 @@ class ProgramOptionsTest {
                         "--raft-read-timeout=5s",
                         "--bootstrap-defrag-threshold-megabytes=100",
                         "--discovery-insecure-transport=true");
-        try (RunningProgram etcd = start(place, Map.of(), flags.toArray(String[]::new))) {
-            assertThat(RunningProgram.get(place.client(), "/health").statusCode()).isEqualTo(200);
+        try (Server etcd = start(place, Map.of(), flags.toArray(String[]::new))) {
+            assertThat(TestCluster.get(place.client(), "/health").statusCode()).isEqualTo(200);
         }
         // A restarted member compares its data with the others before it serves requests.
-        try (RunningProgram etcd = start(place, Map.of(), flags.toArray(String[]::new))) {
+        try (Server etcd = start(place, Map.of(), flags.toArray(String[]::new))) {
             assertThat(etcd.log()).contains("initial corruption checking passed; no corruption");
         }
     }

@@ -1,8 +1,10 @@
 package io.jarnetes.etcd.server;
 
+import static io.jarnetes.etcd.server.start.ServerProgram.OURS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.etcd.server.RunningProgram.Place;
+import io.jarnetes.etcd.server.start.Place;
+import io.jarnetes.etcd.server.start.Server;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.NotifySocket;
 import java.nio.file.Path;
@@ -21,12 +23,12 @@ class ServiceNotificationTest {
     void theServiceManagerIsNotifiedWhenClientsAreServed() throws Exception {
         Place place = Place.free(dir);
         try (NotifySocket socket = new NotifySocket(dir.resolve("notify").toString());
-                RunningProgram etcd =
-                        RunningProgram.start(
-                                Map.of("NOTIFY_SOCKET", socket.variable()), place.flags())) {
+                Server etcd =
+                        Server.launch(
+                                OURS.withEnv(Map.of("NOTIFY_SOCKET", socket.variable())), place)) {
             Eventually.until("a message", () -> !socket.messages().isEmpty());
             assertThat(socket.messages()).containsExactly("READY=1\n");
-            assertThat(RunningProgram.get(place.client(), "/health").statusCode()).isEqualTo(200);
+            assertThat(TestCluster.get(place.client(), "/health").statusCode()).isEqualTo(200);
             assertThat(etcd.log()).contains("successfully notified init daemon");
         }
     }

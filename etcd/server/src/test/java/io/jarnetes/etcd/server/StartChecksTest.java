@@ -2,6 +2,7 @@ package io.jarnetes.etcd.server;
 
 import static io.jarnetes.etcd.client.AdminCalls.admin;
 import static io.jarnetes.etcd.client.EtcdClient.await;
+import static io.jarnetes.etcd.server.start.ServerProgram.OURS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +12,8 @@ import io.jarnetes.etcd.server.config.EtcdConfig;
 import io.jarnetes.etcd.server.config.EtcdConfig.Compatibility;
 import io.jarnetes.etcd.server.program.Extras;
 import io.jarnetes.etcd.server.program.TestConfigs;
+import io.jarnetes.etcd.server.start.Place;
+import io.jarnetes.etcd.server.start.Server;
 import io.jarnetes.etcd.storage.backend.Backend;
 import io.jarnetes.etcd.storage.backend.BackendOptions;
 import io.jarnetes.etcd.storage.bbolt.Options;
@@ -89,7 +92,7 @@ class StartChecksTest {
     }
 
     private int newcomer(TestCluster cluster) throws IOException {
-        var place = RunningProgram.Place.free(dir);
+        var place = Place.free(dir);
         int i = cluster.add(TestConfigs.member("new", place.data(), place.client(), place.peer()));
         cluster.configure(i, c -> c.withExistingCluster(cluster.initial(0, i), "test"));
         return i;
@@ -190,7 +193,7 @@ class StartChecksTest {
 
     @Test
     void dnsIsAskedUnlessThereIsALog() throws Exception {
-        var place = RunningProgram.Place.free(dir);
+        var place = Place.free(dir);
         Files.createDirectories(place.data().resolve("member/wal"));
         AtomicInteger asked = new AtomicInteger();
         Extras dns =
@@ -203,24 +206,21 @@ class StartChecksTest {
                     }
                 };
         for (int start = 0; start < 2; start++) {
-            RunningProgram.start(dns, place.flags("--initial-cluster=", "--discovery-srv=a.test"))
-                    .awaitReady()
-                    .close();
+            Server.start(OURS.with(dns), place.discovering("a"), "--discovery-srv=a.test").close();
             assertThat(asked).hasValue(1);
         }
     }
 
     @Test
     void theLogShowsTheSettingsInEffect() throws Exception {
-        List<String> flags =
-                RunningProgram.Place.free(dir)
-                        .flags(
-                                "--snapshot-count=0",
-                                "--snapshot-catchup-entries=0",
-                                "--bootstrap-defrag-threshold-megabytes=500",
-                                "--v2-deprecation=gone",
-                                "--auto-tls");
-        try (RunningProgram etcd = RunningProgram.start(Map.of(), flags).awaitReady()) {
+        String[] flags = {
+            "--snapshot-count=0",
+            "--snapshot-catchup-entries=0",
+            "--bootstrap-defrag-threshold-megabytes=500",
+            "--v2-deprecation=gone",
+            "--auto-tls"
+        };
+        try (Server etcd = Server.start(OURS, Place.free(dir), flags)) {
             assertThat(etcd.log())
                     .contains(
                             "\"snapshot-count\":10000",

@@ -1,12 +1,15 @@
 package io.jarnetes.etcd.server;
 
+import static io.jarnetes.etcd.server.start.ServerProgram.OURS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.etcd.server.start.Place;
+import io.jarnetes.etcd.server.start.Server;
 import io.jarnetes.tests.support.Eventually;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,15 +21,15 @@ class UnixSocketClusterTest {
     @ParameterizedTest
     @ValueSource(strings = {"unix", "unixs"})
     void twoMembersFormACluster(String scheme) throws IOException {
-        RunningProgram.assumeUnixSockets();
+        TestCluster.assumeUnixSockets();
         var ca = TestPki.authority("ca");
         TestPki.bundle(dir.resolve("ca"), ca);
         TestPki.identity(ca, dir.resolve("cert"), dir.resolve("key"), "localhost");
         String folder = scheme + "://" + dir.toUri().getRawPath();
         try (var a = start(folder, "a");
                 var b = start(folder, "b")) {
-            a.awaitReady();
-            b.awaitReady();
+            a.awaitServing();
+            b.awaitServing();
             // The leader has to ask for the other's version, outside of raft's streams.
             Eventually.until(
                     "the cluster's version",
@@ -37,18 +40,15 @@ class UnixSocketClusterTest {
         }
     }
 
-    private RunningProgram start(String folder, String name) throws IOException {
-        var free = RunningProgram.Place.free(dir.resolve("of-" + name));
-        var place =
-                new RunningProgram.Place(
-                        free.client(), URI.create(folder + name), free.other(), free.data());
-        return RunningProgram.start(
-                Map.of(),
-                place.flags(
-                        "--name=" + name,
-                        "--initial-cluster=a=%sa,b=%sb".formatted(folder, folder),
-                        "--peer-cert-file=" + dir.resolve("cert"),
-                        "--peer-key-file=" + dir.resolve("key"),
-                        "--peer-trusted-ca-file=" + dir.resolve("ca")));
+    private Server start(String folder, String name) throws IOException {
+        Place free = Place.free(dir.resolve("of-" + name));
+        String cluster = "a=%sa,b=%sb".formatted(folder, folder);
+        URI peer = URI.create(folder + name);
+        return Server.launch(
+                OURS,
+                new Place(name, free.data(), free.client(), peer, cluster, List.of()),
+                "--peer-cert-file=" + dir.resolve("cert"),
+                "--peer-key-file=" + dir.resolve("key"),
+                "--peer-trusted-ca-file=" + dir.resolve("ca"));
     }
 }

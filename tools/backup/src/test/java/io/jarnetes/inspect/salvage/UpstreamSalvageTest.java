@@ -3,12 +3,12 @@ package io.jarnetes.inspect.salvage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.StatusRuntimeException;
-import io.jarnetes.etcd.ctl.exchange.Hand;
-import io.jarnetes.etcd.ctl.exchange.Place;
-import io.jarnetes.etcd.ctl.exchange.Server;
-import io.jarnetes.etcd.ctl.exchange.ServerProgram;
 import io.jarnetes.etcd.proto.etcdserverpb.InternalRaftRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
+import io.jarnetes.etcd.server.start.Hand;
+import io.jarnetes.etcd.server.start.Place;
+import io.jarnetes.etcd.server.start.Server;
+import io.jarnetes.etcd.server.start.ServerProgram;
 import io.jarnetes.os.Folders;
 import io.jarnetes.tests.support.Seeds;
 import java.io.IOException;

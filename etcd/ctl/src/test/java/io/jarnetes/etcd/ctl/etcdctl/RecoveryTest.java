@@ -1,6 +1,6 @@
 package io.jarnetes.etcd.ctl.etcdctl;
 
-import static io.jarnetes.etcd.ctl.exchange.Hand.utf8;
+import static io.jarnetes.etcd.server.start.Hand.utf8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Status;

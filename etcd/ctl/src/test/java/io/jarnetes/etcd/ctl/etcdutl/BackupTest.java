@@ -1,19 +1,19 @@
 package io.jarnetes.etcd.ctl.etcdutl;
 
-import static io.jarnetes.etcd.ctl.exchange.Hand.utf8;
+import static io.jarnetes.etcd.server.start.Hand.utf8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.base.log.Log;
 import io.jarnetes.etcd.ctl.command.ExitException;
-import io.jarnetes.etcd.ctl.exchange.Hand;
-import io.jarnetes.etcd.ctl.exchange.Place;
-import io.jarnetes.etcd.ctl.exchange.Server;
-import io.jarnetes.etcd.ctl.exchange.ServerProgram;
 import io.jarnetes.etcd.proto.etcdserverpb.MemberAddRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.MemberListRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.MemberListResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
+import io.jarnetes.etcd.server.start.Hand;
+import io.jarnetes.etcd.server.start.Place;
+import io.jarnetes.etcd.server.start.Server;
+import io.jarnetes.etcd.server.start.ServerProgram;
 import io.jarnetes.tests.support.Permissions;
 import io.jarnetes.tests.support.TestPorts;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-/** Runs servers, etcdctl and etcdutl for tests, either ours or upstream's. */
+/** Runs etcdctl and etcdutl for tests, either ours or upstream's. */
 @NullMarked
 package io.jarnetes.etcd.ctl.exchange;
 

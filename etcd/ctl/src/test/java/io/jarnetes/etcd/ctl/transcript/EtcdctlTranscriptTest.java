@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.etcd.ctl.exchange.Ctl;
-import io.jarnetes.etcd.ctl.exchange.Place;
-import io.jarnetes.etcd.ctl.exchange.Server;
-import io.jarnetes.etcd.ctl.exchange.ServerProgram;
+import io.jarnetes.etcd.server.start.Place;
+import io.jarnetes.etcd.server.start.Server;
+import io.jarnetes.etcd.server.start.ServerProgram;
 import io.jarnetes.tests.support.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;

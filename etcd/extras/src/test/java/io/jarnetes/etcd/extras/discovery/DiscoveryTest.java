@@ -1,9 +1,11 @@
 package io.jarnetes.etcd.extras.discovery;
 
+import static io.jarnetes.etcd.server.start.ServerProgram.OURS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.etcd.extras.EtcdExtras;
-import io.jarnetes.etcd.server.RunningProgram;
+import io.jarnetes.etcd.server.start.Place;
+import io.jarnetes.etcd.server.start.Server;
 import io.jarnetes.tests.support.Eventually;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -27,25 +29,27 @@ class DiscoveryTest {
     @TempDir Path dir;
 
     private final HttpClient http = HttpClient.newHttpClient();
-    private final List<RunningProgram> running = new ArrayList<>();
+    private final List<Server> running = new ArrayList<>();
     private final Map<String, URI> clients = new HashMap<>();
     private URI service;
 
     @BeforeEach
     void startService() throws Exception {
-        RunningProgram.Place place = RunningProgram.Place.free(dir.resolve("service"));
+        Place place = Place.free(dir.resolve("service"));
         service = place.client();
         running.add(
-                RunningProgram.start(
-                                new EtcdExtras(),
-                                place.flags("--cluster-compatibility=3.5", "--enable-v2"))
-                        .awaitReady());
+                Server.launch(
+                                OURS.with(new EtcdExtras()),
+                                place,
+                                "--cluster-compatibility=3.5",
+                                "--enable-v2")
+                        .awaitServing());
     }
 
     @AfterEach
     void close() {
         http.shutdownNow();
-        running.reversed().forEach(RunningProgram::close);
+        running.reversed().forEach(Server::close);
     }
 
     private String call(String method, URI url, String type, String body) throws Exception {
@@ -61,12 +65,9 @@ class DiscoveryTest {
         return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private RunningProgram start(String name, String... how) throws Exception {
-        RunningProgram.Place place = RunningProgram.Place.free(dir.resolve(name));
-        List<String> flags = new ArrayList<>(place.flags(how));
-        flags.removeIf(flag -> flag.startsWith("--initial-cluster="));
-        flags.set(0, "--name=" + name);
-        RunningProgram program = RunningProgram.start(new EtcdExtras(), flags);
+    private Server start(String name, String... how) throws Exception {
+        Place place = Place.free(dir.resolve(name)).discovering(name);
+        Server program = Server.launch(OURS.with(new EtcdExtras()), place, how);
         running.add(program);
         clients.put(name, place.client());
         return program;
@@ -74,10 +75,10 @@ class DiscoveryTest {
 
     /** Two members find each other; a third one comes too late. */
     private void assertThatTwoMeet(String... how) throws Exception {
-        RunningProgram first = start("one", how);
-        RunningProgram second = start("two", how);
-        first.awaitReady();
-        second.awaitReady();
+        Server first = start("one", how);
+        Server second = start("two", how);
+        first.awaitServing();
+        second.awaitServing();
         String members =
                 call(
                         "POST",
@@ -86,7 +87,7 @@ class DiscoveryTest {
                         "application/json",
                         "{}");
         assertThat(members).contains("\"name\":\"one\"", "\"name\":\"two\"");
-        RunningProgram late = start("late", how);
+        Server late = start("late", how);
         assertThat(late.awaitEnd()).isEqualTo(1);
         assertThat(late.log()).contains("discovery: cluster is full");
     }
@@ -115,8 +116,7 @@ class DiscoveryTest {
 
     @Test
     void anUnknownTokenIsRefused() throws Exception {
-        RunningProgram lost =
-                start("lost", "--discovery-token=none", "--discovery-endpoints=" + service);
+        Server lost = start("lost", "--discovery-token=none", "--discovery-endpoints=" + service);
         assertThat(lost.awaitEnd()).isEqualTo(1);
         assertThat(lost.log()).contains("discovery: size key not found");
     }
@@ -129,7 +129,7 @@ class DiscoveryTest {
                 URI.create(directory + "/_config/size"),
                 "application/x-www-form-urlencoded",
                 "value=2");
-        RunningProgram alone = start("alone", "--discovery=" + directory);
+        Server alone = start("alone", "--discovery=" + directory);
         Eventually.until(
                 "the member to wait for others", () -> alone.log().contains("waiting for peers"));
         alone.close();

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram;
 import io.jarnetes.etcd.ctl.exchange.Ctl;
-import io.jarnetes.etcd.ctl.exchange.Place;
-import io.jarnetes.etcd.ctl.exchange.ServerProgram;
-import io.jarnetes.etcd.ctl.exchange.Servers;
 import io.jarnetes.etcd.ctl.transcript.EtcdctlTranscriptTest;
 import io.jarnetes.etcd.ctl.transcript.Plain;
 import io.jarnetes.etcd.ctl.transcript.Play;
 import io.jarnetes.etcd.extras.EtcdExtras;
 import io.jarnetes.etcd.extras.EtcdctlV2;
+import io.jarnetes.etcd.server.start.Place;
+import io.jarnetes.etcd.server.start.ServerProgram;
+import io.jarnetes.etcd.server.start.Servers;
 import io.jarnetes.etcd.storage.membership.Member;
 import java.io.IOException;
 import java.nio.file.Files;

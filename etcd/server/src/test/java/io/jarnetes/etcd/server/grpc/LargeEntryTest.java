@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server.grpc;
 
+import static io.jarnetes.etcd.server.start.ServerProgram.OURS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,13 +9,9 @@ import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.jarnetes.etcd.proto.etcdserverpb.KVGrpc;
 import io.jarnetes.etcd.proto.etcdserverpb.PutRequest;
-import io.jarnetes.etcd.server.EtcdMain;
-import io.jarnetes.etcd.server.RunningProgram;
-import io.jarnetes.tests.support.Eventually;
-import io.jarnetes.tests.support.JavaCommand;
-import java.nio.file.Files;
+import io.jarnetes.etcd.server.start.Place;
+import io.jarnetes.etcd.server.start.Server;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,31 +21,19 @@ import org.junit.jupiter.api.io.TempDir;
 class LargeEntryTest {
     @Test
     void anEntryThatPeersCouldNotReceiveIsRefused(@TempDir Path dir) throws Exception {
-        RunningProgram.Place place = RunningProgram.Place.free(dir);
-        List<String> command =
-                JavaCommand.fromClassPath(List.of("-Xmx128m"), EtcdMain.class.getName());
-        command.addAll(place.flags("--max-request-bytes=20000000"));
-        Path log = dir.resolve("log");
+        Place place = Place.free(dir);
+
         ManagedChannel channel =
                 NettyChannelBuilder.forAddress("127.0.0.1", place.client().getPort())
                         .usePlaintext()
                         .build();
-        Process member =
-                new ProcessBuilder(command)
-                        .redirectErrorStream(true)
-                        .redirectOutput(log.toFile())
-                        .start();
-        try {
-            Eventually.until(
-                    "the member to serve",
-                    () -> Files.readString(log).contains("serving client traffic"));
+        try (var _ = Server.start(OURS.inJvm("-Xmx128m"), place, "--max-request-bytes=20000000")) {
             var kv = KVGrpc.newBlockingStub(channel).withDeadlineAfter(1, TimeUnit.MINUTES);
             assertThatThrownBy(() -> kv.put(put(16 << 20)))
                     .hasMessage("INVALID_ARGUMENT: etcdserver: request is too large");
             assertThat(kv.put(put(3 << 20)).getHeader().getRevision()).isEqualTo(2);
         } finally {
             channel.shutdownNow();
-            member.destroyForcibly().waitFor();
         }
     }
 

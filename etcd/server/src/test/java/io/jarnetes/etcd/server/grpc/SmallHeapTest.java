@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server.grpc;
 
+import static io.jarnetes.etcd.server.start.ServerProgram.OURS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -19,16 +20,14 @@ import io.jarnetes.etcd.proto.etcdserverpb.WatchResponse;
 import io.jarnetes.etcd.rpc.wire.Framing;
 import io.jarnetes.etcd.rpc.wire.HeaderTable;
 import io.jarnetes.etcd.rpc.wire.Http2;
-import io.jarnetes.etcd.server.EtcdMain;
-import io.jarnetes.etcd.server.RunningProgram;
+import io.jarnetes.etcd.server.start.Place;
+import io.jarnetes.etcd.server.start.Server;
 import io.jarnetes.tests.support.Eventually;
-import io.jarnetes.tests.support.JavaCommand;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.net.SocketException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,28 +53,14 @@ class SmallHeapTest {
     private static final String ALL_JSON = "{\"key\":\"aw==\",\"range_end\":\"bA==\"}";
 
     private final List<Socket> clients = new ArrayList<>();
-    private Process member;
-    private Path log;
+    private Server member;
     private int port;
     private ManagedChannel channel;
 
     @BeforeAll
     void start(@TempDir Path dir) throws Exception {
-        RunningProgram.Place place = RunningProgram.Place.free(dir);
-        List<String> command =
-                JavaCommand.fromClassPath(
-                        List.of("-Xmx256m", "-XX:+ExitOnOutOfMemoryError"),
-                        EtcdMain.class.getName());
-        command.addAll(place.flags());
-        log = dir.resolve("log");
-        member =
-                new ProcessBuilder(command)
-                        .redirectErrorStream(true)
-                        .redirectOutput(log.toFile())
-                        .start();
-        Eventually.until(
-                "the member to serve",
-                () -> Files.readString(log).contains("serving client traffic"));
+        Place place = Place.free(dir);
+        member = Server.start(OURS.inJvm("-Xmx256m", "-XX:+ExitOnOutOfMemoryError"), place);
         port = place.client().getPort();
         channel =
                 NettyChannelBuilder.forAddress("127.0.0.1", port)
@@ -92,7 +77,7 @@ class SmallHeapTest {
         put("other", 100_000);
         assertThat(kv().range(TextFormat.parse("key: 'k0'", RangeRequest.class)).getCount())
                 .isOne();
-        assertThat(Files.readString(log)).doesNotContain("OutOf", "failed to handle");
+        assertThat(member.log()).doesNotContain("OutOf", "failed to handle");
         for (Socket client : clients) {
             leave(client);
         }
@@ -113,7 +98,7 @@ class SmallHeapTest {
 
     @AfterAll
     void stop() throws InterruptedException {
-        member.destroyForcibly().waitFor();
+        member.close();
         channel.shutdownNow();
     }
 
@@ -225,7 +210,7 @@ class SmallHeapTest {
         }
         Eventually.until(
                 "a connection to be closed",
-                () -> Files.readString(log).contains("closed a client's connection"));
+                () -> member.log().contains("closed a client's connection"));
     }
 
     @Test

@@ -18,6 +18,9 @@ import io.jarnetes.etcd.client.kv.Op;
 import io.jarnetes.etcd.client.kv.OpResult;
 import io.jarnetes.etcd.client.kv.RangeOptions;
 import io.jarnetes.etcd.rpc.wire.Code;
+import io.jarnetes.etcd.server.start.Place;
+import io.jarnetes.etcd.server.start.ServerProgram;
+import io.jarnetes.etcd.server.start.Servers;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.EpollIoHandler;
 import java.nio.file.Path;
@@ -41,14 +44,15 @@ class EtcdClientPeersTest {
     @TempDir Path dir;
 
     private interface Scenario {
-        void run(UpstreamMembers etcd, EtcdClient client) throws Exception;
+        void run(Servers etcd, EtcdClient client) throws Exception;
     }
 
     private void with(int members, Scenario scenario) throws Exception {
         var loops = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
-        try (UpstreamMembers etcd = new UpstreamMembers(dir, members)) {
+        List<Place> places = Place.cluster(dir, members);
+        try (Servers etcd = Servers.start(ServerProgram.theirs("3.5.30"), places)) {
             var config =
-                    EtcdClientConfig.of(etcd.endpoints(), null)
+                    EtcdClientConfig.of(places.stream().map(Place::client).toList(), null)
                             .withRequestTimeout(Duration.ofSeconds(15));
             try (EtcdClient client = new EtcdClient(config, loops)) {
                 scenario.run(etcd, client);
@@ -111,9 +115,9 @@ class EtcdClientPeersTest {
                         int sent = 0;
                         for (int killed = 0; killed < 3; killed++) {
                             putRetrying(client, sent++);
-                            etcd.kill(killed);
+                            etcd.get(killed).end(true);
                             putRetrying(client, sent++);
-                            etcd.start(killed);
+                            etcd.relaunch(killed);
                             putRetrying(client, sent++);
                         }
                         List<Long> seen = new ArrayList<>();
@@ -140,13 +144,13 @@ class EtcdClientPeersTest {
                     client.watch().start(WatchOptions.key(A), recorder);
                     recorder.next("created");
                     for (int paused = 0; paused < 3; paused++) {
-                        etcd.signal(paused, "STOP");
+                        etcd.get(paused).signal("STOP");
                         long last = putThirtyInARow(client);
                         long seen;
                         do {
                             seen = recorder.nextEvent();
                         } while (seen < last);
-                        etcd.signal(paused, "CONT");
+                        etcd.get(paused).signal("CONT");
                     }
                 });
     }

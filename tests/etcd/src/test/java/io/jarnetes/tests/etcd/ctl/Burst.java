@@ -1,12 +1,12 @@
 package io.jarnetes.tests.etcd.ctl;
 
-import static io.jarnetes.etcd.ctl.exchange.Hand.utf8;
+import static io.jarnetes.etcd.server.start.Hand.utf8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.StatusRuntimeException;
-import io.jarnetes.etcd.ctl.exchange.Hand;
-import io.jarnetes.etcd.ctl.exchange.Server;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
+import io.jarnetes.etcd.server.start.Hand;
+import io.jarnetes.etcd.server.start.Server;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.jarnetes.tests.etcd.ctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.etcd.ctl.exchange.Place;
+import io.jarnetes.etcd.server.start.Place;
 import io.jarnetes.etcd.storage.backend.Backend;
 import io.jarnetes.etcd.storage.backend.BackendOptions;
 import io.jarnetes.etcd.storage.bbolt.Db;

@@ -2,12 +2,12 @@ package io.jarnetes.tests.etcd.ctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.etcd.ctl.exchange.Hand;
-import io.jarnetes.etcd.ctl.exchange.Place;
-import io.jarnetes.etcd.ctl.exchange.Server;
-import io.jarnetes.etcd.ctl.exchange.ServerProgram;
-import io.jarnetes.etcd.ctl.exchange.Servers;
 import io.jarnetes.etcd.ctl.exchange.Tool;
+import io.jarnetes.etcd.server.start.Hand;
+import io.jarnetes.etcd.server.start.Place;
+import io.jarnetes.etcd.server.start.Server;
+import io.jarnetes.etcd.server.start.ServerProgram;
+import io.jarnetes.etcd.server.start.Servers;
 import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;

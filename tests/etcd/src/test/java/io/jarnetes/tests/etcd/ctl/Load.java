@@ -1,9 +1,9 @@
 package io.jarnetes.tests.etcd.ctl;
 
-import static io.jarnetes.etcd.ctl.exchange.Hand.utf8;
+import static io.jarnetes.etcd.server.start.Hand.utf8;
 
-import io.jarnetes.etcd.ctl.exchange.Hand;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
+import io.jarnetes.etcd.server.start.Hand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

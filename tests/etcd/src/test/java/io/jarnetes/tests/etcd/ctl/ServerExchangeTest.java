@@ -2,11 +2,11 @@ package io.jarnetes.tests.etcd.ctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.etcd.ctl.exchange.Hand;
-import io.jarnetes.etcd.ctl.exchange.Place;
-import io.jarnetes.etcd.ctl.exchange.Server;
-import io.jarnetes.etcd.ctl.exchange.ServerProgram;
-import io.jarnetes.etcd.ctl.exchange.Servers;
+import io.jarnetes.etcd.server.start.Hand;
+import io.jarnetes.etcd.server.start.Place;
+import io.jarnetes.etcd.server.start.Server;
+import io.jarnetes.etcd.server.start.ServerProgram;
+import io.jarnetes.etcd.server.start.Servers;
 import io.jarnetes.tests.support.Seeds;
 import io.jarnetes.tests.support.TestPorts;
 import io.jarnetes.tests.support.scenarios.LongTest;
@@ -314,15 +314,15 @@ class ServerExchangeTest {
                 new Place(
                         "same",
                         place.data(),
-                        ports.get(0),
-                        ports.get(1),
-                        "same=http://127.0.0.1:" + ports.get(1));
+                        Place.url(ports.get(0)),
+                        Place.url(ports.get(1)),
+                        "same=" + Place.url(ports.get(1)),
+                        place.usual());
         try (Server server = Server.start(theirs, place);
                 Hand hand = server.hand()) {
             hand.put("a", Hand.utf8("theirs"), 0);
             try (Server second = Server.launch(ours, same)) {
-                second.awaitEnd();
-                assertThat(second.exitStatus()).isEqualTo(1);
+                assertThat(second.awaitEnd()).isEqualTo(1);
                 assertThat(second.log()).contains("lock");
             }
             hand.put("a", Hand.utf8("still theirs"), 0);
@@ -363,8 +363,7 @@ class ServerExchangeTest {
         ServerProgram older =
                 oursSecond ? ServerProgram.ours(second) : ServerProgram.theirs(second);
         try (Server server = Server.launch(older, place)) {
-            server.awaitEnd();
-            assertThat(server.exitStatus()).isNotZero();
+            assertThat(server.awaitEnd()).isNotZero();
             // The second text is upstream's error if the version of the files was already stored.
             assertThat(server.log()).containsPattern("invalid downgrade|is not supported");
         }

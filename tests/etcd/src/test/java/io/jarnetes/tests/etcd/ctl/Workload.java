@@ -1,9 +1,8 @@
 package io.jarnetes.tests.etcd.ctl;
 
-import static io.jarnetes.etcd.ctl.exchange.Hand.utf8;
+import static io.jarnetes.etcd.server.start.Hand.utf8;
 
 import com.google.protobuf.ByteString;
-import io.jarnetes.etcd.ctl.exchange.Hand;
 import io.jarnetes.etcd.proto.authpb.Permission;
 import io.jarnetes.etcd.proto.authpb.UserAddOptions;
 import io.jarnetes.etcd.proto.etcdserverpb.AlarmRequest;
@@ -30,6 +29,7 @@ import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.RequestOp;
 import io.jarnetes.etcd.proto.etcdserverpb.StatusRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.TxnRequest;
+import io.jarnetes.etcd.server.start.Hand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

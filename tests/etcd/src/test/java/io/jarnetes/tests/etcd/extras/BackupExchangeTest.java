@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.etcd.ctl.etcdctl.EtcdctlProgram;
 import io.jarnetes.etcd.ctl.exchange.Ctl;
-import io.jarnetes.etcd.ctl.exchange.Hand;
-import io.jarnetes.etcd.ctl.exchange.Place;
-import io.jarnetes.etcd.ctl.exchange.Server;
-import io.jarnetes.etcd.ctl.exchange.ServerProgram;
 import io.jarnetes.etcd.extras.EtcdExtras;
 import io.jarnetes.etcd.extras.EtcdctlV2;
+import io.jarnetes.etcd.server.start.Hand;
+import io.jarnetes.etcd.server.start.Place;
+import io.jarnetes.etcd.server.start.Server;
+import io.jarnetes.etcd.server.start.ServerProgram;
 import io.jarnetes.tests.etcd.ctl.Contents;
 import io.jarnetes.tests.etcd.ctl.DirectoryCheck;
 import io.jarnetes.tests.support.Seeds;

@@ -1,12 +1,12 @@
 package io.jarnetes.tests.etcd.extras;
 
-import io.jarnetes.etcd.ctl.exchange.Hand;
-import io.jarnetes.etcd.ctl.exchange.Place;
-import io.jarnetes.etcd.ctl.exchange.Server;
-import io.jarnetes.etcd.ctl.exchange.ServerProgram;
 import io.jarnetes.etcd.extras.EtcdExtras;
 import io.jarnetes.etcd.proto.etcdserverpb.Member;
 import io.jarnetes.etcd.proto.etcdserverpb.MemberListRequest;
+import io.jarnetes.etcd.server.start.Hand;
+import io.jarnetes.etcd.server.start.Place;
+import io.jarnetes.etcd.server.start.Server;
+import io.jarnetes.etcd.server.start.ServerProgram;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,13 +54,7 @@ class DiscoveryExchangeTest {
         List<Server> members = new ArrayList<>();
         try {
             for (Place place : Place.cluster(folder.resolve("found"), serverPrograms.size())) {
-                Place alone =
-                        new Place(
-                                place.name(),
-                                place.data(),
-                                place.clientPort(),
-                                place.peerPort(),
-                                "");
+                Place alone = place.discovering(place.name());
                 members.add(Server.launch(serverPrograms.get(members.size()), alone, how));
             }
             for (Server member : members) {

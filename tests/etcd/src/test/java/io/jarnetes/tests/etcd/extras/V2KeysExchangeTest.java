@@ -2,11 +2,11 @@ package io.jarnetes.tests.etcd.extras;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.etcd.ctl.exchange.Hand;
-import io.jarnetes.etcd.ctl.exchange.Place;
-import io.jarnetes.etcd.ctl.exchange.Server;
-import io.jarnetes.etcd.ctl.exchange.ServerProgram;
 import io.jarnetes.etcd.extras.EtcdExtras;
+import io.jarnetes.etcd.server.start.Hand;
+import io.jarnetes.etcd.server.start.Place;
+import io.jarnetes.etcd.server.start.Server;
+import io.jarnetes.etcd.server.start.ServerProgram;
 import io.jarnetes.tests.etcd.ctl.Workload;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -41,8 +41,7 @@ class V2KeysExchangeTest {
         }
         try (Server server =
                 Server.launch(ServerProgram.ours("3.6").with(new EtcdExtras()), place)) {
-            server.awaitEnd();
-            assertThat(server.exitStatus()).isEqualTo(1);
+            assertThat(server.awaitEnd()).isEqualTo(1);
             assertThat(server.log())
                     .contains(
                             snapshots

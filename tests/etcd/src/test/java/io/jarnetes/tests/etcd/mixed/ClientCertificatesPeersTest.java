@@ -2,18 +2,14 @@ package io.jarnetes.tests.etcd.mixed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.etcd.server.net.EtcdRuntime;
-import io.jarnetes.etcd.server.program.EtcdProgram;
+import io.jarnetes.etcd.server.start.Place;
+import io.jarnetes.etcd.server.start.Server;
+import io.jarnetes.etcd.server.start.ServerProgram;
 import io.jarnetes.tests.etcd.mixed.cluster.Etcdctl;
-import io.jarnetes.tests.etcd.mixed.cluster.JavaMember;
-import io.jarnetes.tests.etcd.mixed.cluster.Running;
 import io.jarnetes.tests.etcd.mixed.cluster.Upstream;
-import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.OpenSsl;
-import io.jarnetes.tests.support.TestPorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,35 +52,23 @@ final class ClientCertificatesPeersTest {
                 Files.readString(dir.resolve("p521.crt"))
                         + Files.readString(dir.resolve("server.crt"))
                         + Files.readString(dir.resolve("ca.crt")));
-        Iterator<Integer> ports = TestPorts.take(2).iterator();
-        String url = "https://127.0.0.1:" + ports.next();
-        String peers = "http://127.0.0.1:" + ports.next();
-        Running member =
-                JavaMember.start(
-                        new EtcdProgram(EtcdRuntime.create(1)),
-                        List.of(
-                                "--data-dir=" + dir.resolve("data"),
-                                "--listen-client-urls=" + url,
-                                "--advertise-client-urls=" + url,
-                                "--listen-peer-urls=" + peers,
-                                "--initial-advertise-peer-urls=" + peers,
-                                "--initial-cluster=default=" + peers,
-                                "--cert-file=" + dir.resolve("server.crt"),
-                                "--key-file=" + dir.resolve("server.key"),
-                                "--trusted-ca-file=" + dir.resolve("ca.crt"),
-                                "--client-cert-auth"),
-                        dir.resolve("log"));
-        try {
-            Eventually.until(
-                    "the member to serve",
-                    () -> ctl(url, "enciphering.crt", "enciphering.key").attempt("get", "a").ok());
+        Place place = Place.free(dir);
+        String url = "https://127.0.0.1:" + place.clientPort();
+        try (var _ =
+                Server.start(
+                        ServerProgram.OURS,
+                        place,
+                        "--listen-client-urls=" + url,
+                        "--advertise-client-urls=" + url,
+                        "--cert-file=" + dir.resolve("server.crt"),
+                        "--key-file=" + dir.resolve("server.key"),
+                        "--trusted-ca-file=" + dir.resolve("ca.crt"),
+                        "--client-cert-auth")) {
             for (String name : List.of("enciphering", "p521", "ed25519")) {
                 ctl(url, name + ".crt", name + ".key").run("put", "a", name);
             }
             ctl(url, "surplus.crt", "p521.key").run("put", "a", "surplus");
             assertThat(ctl(url, "p521.crt", "p521.key").run("get", "a")).contains("surplus");
-        } finally {
-            member.stop();
         }
     }
 }

@@ -3,6 +3,11 @@ package io.jarnetes.tests.etcd.storage;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.etcd.ctl.exchange.Ctl;
+import io.jarnetes.etcd.ctl.exchange.Tool;
+import io.jarnetes.etcd.server.start.Place;
+import io.jarnetes.etcd.server.start.Server;
+import io.jarnetes.etcd.server.start.ServerProgram;
 import io.jarnetes.etcd.storage.alarm.AlarmStore;
 import io.jarnetes.etcd.storage.auth.AuthStore;
 import io.jarnetes.etcd.storage.auth.Permission;
@@ -18,7 +23,6 @@ import io.jarnetes.etcd.storage.mvcc.Mvcc;
 import io.jarnetes.etcd.storage.mvcc.RangeOptions;
 import io.jarnetes.etcd.storage.mvcc.kv.KeyRange;
 import io.jarnetes.etcd.storage.mvcc.kv.KeyValue;
-import io.jarnetes.tests.support.UpstreamPrograms;
 import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -31,11 +35,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Our store on db files of real etcds, and real etcds on ours. */
 @Tag("exchange")
@@ -47,8 +53,39 @@ class MvccExchangeTest {
 
     @TempDir Path folder;
 
-    private static Path binaries(String version) {
-        return UpstreamPrograms.path("etcd-" + version + "/usr/bin");
+    /** Upstream's etcd, with the etcdctl of its version. */
+    private record Upstream(String version, Server server) implements AutoCloseable {
+        Upstream(String version, Path data) {
+            this(version, Server.start(ServerProgram.theirs(version), Place.at(data)));
+        }
+
+        String etcdctl(String... words) {
+            return withInput("", words);
+        }
+
+        String withInput(String input, String... words) {
+            var endpoint = Map.of("ETCDCTL_ENDPOINTS", server.place().clientUrl());
+            Ctl.Running call = new Ctl.Theirs(version).start(List.of(words), endpoint, input);
+            assertThat(call.await()).as(call.err()).isZero();
+            return call.out();
+        }
+
+        JsonNode json(String... words) {
+            String[] all =
+                    Stream.concat(Stream.of(words), Stream.of("-w=json")).toArray(String[]::new);
+            return JsonMapper.shared().readTree(etcdctl(all));
+        }
+
+        /** Hash and compact revision, as {@code hash/compactRevision}. */
+        String hashkv(long revision) {
+            JsonNode hash = json("endpoint", "hashkv", "--rev=" + revision).path(0).path("HashKV");
+            return hash.path("hash").asLong(0) + "/" + hash.path("compact_revision").asLong(0);
+        }
+
+        @Override
+        public void close() {
+            server.end(false);
+        }
     }
 
     private static Backend open(Path db) {
@@ -66,7 +103,7 @@ class MvccExchangeTest {
         Map<Long, String> hashes = new HashMap<>();
         JsonNode all;
         long lease;
-        try (RealEtcd etcd = RealEtcd.start(binaries(version), dataDir)) {
+        try (Upstream etcd = new Upstream(version, dataDir)) {
             lease = writeSomething(etcd);
             etcd.etcdctl("compact", "--physical", "30");
             etcd.etcdctl("put", "after", "compaction");
@@ -75,7 +112,6 @@ class MvccExchangeTest {
                 hashes.put(revision, etcd.hashkv(revision));
             }
             all = etcd.json("get", "", "--from-key");
-            etcd.stop();
         }
         try (Backend backend = open(dataDir.resolve("member/snap/db"))) {
             Lessor lessor = Lessor.open(backend, 1, System::nanoTime);
@@ -113,7 +149,7 @@ class MvccExchangeTest {
     }
 
     /** Puts, deletions, a transaction, a lease and users, up to the revision before the last. */
-    private static long writeSomething(RealEtcd etcd) {
+    private static long writeSomething(Upstream etcd) {
         String granted = etcd.etcdctl("lease", "grant", "3600");
         String hex = granted.split(" ", -1)[1];
         etcd.etcdctl("put", "leased", "v", "--lease=" + hex);
@@ -122,12 +158,13 @@ class MvccExchangeTest {
         }
         etcd.etcdctl("del", "k3");
         etcd.etcdctl("del", "k4", "k6");
-        etcd.txn(
+        etcd.withInput(
                 "value(\"k0\") = \"value 28\"\n\n"
                         + "put k4 again\n"
                         + "put t1 x\n"
                         + "del k1\n\n"
-                        + "put never 1\n\n");
+                        + "put never 1\n\n",
+                "txn");
         for (int i = 0; i < 8; i++) {
             etcd.etcdctl("put", "big" + i % 2, "x".repeat(2000 * i));
         }
@@ -183,18 +220,20 @@ class MvccExchangeTest {
                 out.writeTo(Channels.newChannel(file));
             }
         }
-        Path etcdutl = binaries(version).resolve("etcdutl");
+
         Path dataDir = folder.resolve("restored");
-        RealEtcd.tool(etcdutl.toString(), "snapshot", "status", snapshot.toString());
-        RealEtcd.tool(
-                etcdutl.toString(),
-                "snapshot",
-                "restore",
-                snapshot.toString(),
-                "--skip-hash-check",
-                "--data-dir",
-                dataDir.toString());
-        try (RealEtcd etcd = RealEtcd.start(binaries(version), dataDir)) {
+        Tool.theirs(version, "etcdutl", "snapshot", "status", snapshot.toString()).ok();
+        Tool.theirs(
+                        version,
+                        "etcdutl",
+                        "snapshot",
+                        "restore",
+                        snapshot.toString(),
+                        "--skip-hash-check",
+                        "--data-dir",
+                        dataDir.toString())
+                .ok();
+        try (Upstream etcd = new Upstream(version, dataDir)) {
             hashes.forEach((revision, hash) ->
                     assertThat(etcd.hashkv(revision)).as("hash at %s", revision).isEqualTo(hash));
             assertThat(pairs(etcd.json("get", "", "--from-key"))).isEqualTo(all);

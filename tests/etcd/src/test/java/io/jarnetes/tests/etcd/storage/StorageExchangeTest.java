@@ -1,10 +1,19 @@
 package io.jarnetes.tests.etcd.storage;
 
+import static io.jarnetes.etcd.server.start.Hand.utf8;
+import static io.jarnetes.etcd.server.start.ServerProgram.theirs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.etcd.ctl.exchange.Tool;
+import io.jarnetes.etcd.proto.etcdserverpb.DeleteRangeRequest;
+import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
+import io.jarnetes.etcd.proto.mvccpb.KeyValue;
 import io.jarnetes.etcd.raft.message.Entry;
 import io.jarnetes.etcd.raft.message.Snapshot;
+import io.jarnetes.etcd.server.start.Hand;
+import io.jarnetes.etcd.server.start.Place;
+import io.jarnetes.etcd.server.start.Server;
 import io.jarnetes.etcd.storage.bbolt.Db;
 import io.jarnetes.etcd.storage.bbolt.Options;
 import io.jarnetes.etcd.storage.disk.Disk;
@@ -15,6 +24,7 @@ import io.jarnetes.etcd.storage.wal.WalContents;
 import io.jarnetes.etcd.storage.wal.WalOptions;
 import io.jarnetes.etcd.storage.wal.WalSnapshot;
 import io.jarnetes.tests.support.Eventually;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -26,6 +36,7 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,15 +53,44 @@ class StorageExchangeTest {
     private final Disk disk = Disk.real();
 
     /** Writes enough for several snapshots; returns the member's contents afterwards. */
-    private static String fill(Peer peer) throws Exception {
-        for (int i = 0; i < PUTS; i++) {
-            peer.put("key" + i % 40, "value".repeat(1 + i % 300) + i);
-            if (i % 17 == 0) {
-                peer.delete("key" + i % 13);
+    private static List<KeyValue> fill(Server peer) {
+        try (Hand hand = peer.hand()) {
+            for (int i = 0; i < PUTS; i++) {
+                hand.put("key" + i % 40, utf8("value".repeat(1 + i % 300) + i), 0);
+                if (i % 17 == 0) {
+                    var delete = DeleteRangeRequest.newBuilder().setKey(utf8("key" + i % 13));
+                    hand.kv().deleteRange(delete.build());
+                }
             }
         }
-        peer.put("large", "x".repeat(100_000));
-        return peer.everything();
+        put(peer, "large", "x".repeat(100_000));
+        return everything(peer);
+    }
+
+    private static void put(Server peer, String key, String value) {
+        try (Hand hand = peer.hand()) {
+            hand.put(key, utf8(value), 0);
+        }
+    }
+
+    private static List<KeyValue> everything(Server peer) {
+        var all = RangeRequest.newBuilder().setKey(utf8("\0")).setRangeEnd(utf8("\0"));
+        try (Hand hand = peer.hand()) {
+            return hand.kv().range(all.build()).getKvsList();
+        }
+    }
+
+    /** Whether the process has a file open, according to /proc. */
+    private static boolean hasOpen(Server peer, Path file) throws IOException {
+        Path real = file.toRealPath();
+        try (Stream<Path> open = Files.list(Path.of("/proc", "" + peer.process().pid(), "fd"))) {
+            for (Path each : open.toList()) {
+                if (Files.readSymbolicLink(each).equals(real)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** Everything that a starting member reads: snapshot, log and database. */
@@ -75,14 +115,10 @@ class StorageExchangeTest {
     @CsvSource({"3.4.23,false", "3.5.16,true", "3.5.30,false", "3.5.30,true"})
     void upstreamStartsOnItsDataAfterWeRewroteIt(String version, boolean kill) throws Exception {
         Path data = scratch.resolve("data");
-        String before;
-        try (Peer peer = Peer.start(version, data, "--snapshot-count=50")) {
+        List<KeyValue> before;
+        try (Server peer = Server.start(theirs(version), Place.at(data), "--snapshot-count=50")) {
             before = fill(peer);
-            if (kill) {
-                peer.kill();
-            } else {
-                peer.stop();
-            }
+            peer.end(kill);
         }
         Directory read = Directory.read(disk, data);
         assertThat(read.snapshot().metadata().index()).isGreaterThan(100);
@@ -93,9 +129,9 @@ class StorageExchangeTest {
         Path copy = scratch.resolve("copy");
         rewrite(read, data, copy);
         for (Path started : List.of(data, copy)) {
-            try (Peer peer = Peer.start(version, started)) {
-                assertThat(peer.everything()).isEqualTo(before);
-                peer.put("after", "restart");
+            try (Server peer = Server.start(theirs(version), Place.at(started))) {
+                assertThat(everything(peer)).isEqualTo(before);
+                put(peer, "after", "restart");
             }
         }
     }
@@ -139,7 +175,7 @@ class StorageExchangeTest {
         Path data = scratch.resolve("data");
         Path file = data.resolve("member/snap/db");
         Path wal = data.resolve("member/wal");
-        try (Peer peer = Peer.start(version, data)) {
+        try (Server peer = Server.start(theirs(version), Place.at(data))) {
             assertThatThrownBy(() -> Db.open(disk, file, AT_ONCE))
                     .isInstanceOf(FileLockedException.class);
             assertThatThrownBy(() -> Db.open(disk, file, AT_ONCE.withReadOnly(true)))
@@ -147,39 +183,35 @@ class StorageExchangeTest {
             assertThatThrownBy(
                             () -> Wal.open(disk, wal, WalSnapshot.BEGINNING, WalOptions.DEFAULTS))
                     .isInstanceOf(FileLockedException.class);
-            peer.put("still", "alive");
-            peer.stop();
+            put(peer, "still", "alive");
+            peer.end(false);
         }
         try (Wal held = Wal.open(disk, wal, WalSnapshot.BEGINNING, WalOptions.DEFAULTS).wal()) {
             held.sync();
-            try (Peer peer = Peer.launch(version, data)) {
-                awaitLog(peer, "file already locked");
+            try (Server peer = Server.launch(theirs(version), Place.at(data))) {
+                peer.until("its refusal", () -> peer.log().contains("file already locked"));
             }
         }
         Db held = Db.open(disk, file, AT_ONCE);
-        try (Peer peer = Peer.launch(version, data)) {
+        try (Server peer = Server.launch(theirs(version), Place.at(data))) {
             // Upstream waits for the lock, and logs that only after ten seconds.
             try (held) {
-                Eventually.until("etcd to reach the database", () -> peer.hasOpen(file));
-                assertThat(peer.healthy()).isFalse();
+                Eventually.until("etcd to reach the database", () -> hasOpen(peer, file));
+                assertThat(peer.serves()).isFalse();
             }
-            peer.awaitHealthy();
-            assertThat(peer.everything()).contains("c3RpbGw=");
+            peer.awaitServing();
+            assertThat(everything(peer)).extracting(KeyValue::getKey).contains(utf8("still"));
         }
-    }
-
-    private static void awaitLog(Peer peer, String text) throws Exception {
-        Eventually.until("\"" + text + "\" in etcd's log", () -> peer.log().contains(text));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"3.5.30"})
     void upstreamAcceptsOurSnapshot(String version) throws Exception {
         Path data = scratch.resolve("data");
-        String before;
-        try (Peer peer = Peer.start(version, data)) {
+        List<KeyValue> before;
+        try (Server peer = Server.start(theirs(version), Place.at(data))) {
             before = fill(peer);
-            peer.stop();
+            peer.end(false);
         }
         Path saved = scratch.resolve("saved.db");
         MessageDigest digest = MessageDigest.getInstance("SHA-256");
@@ -196,26 +228,36 @@ class StorageExchangeTest {
         }
         Files.write(saved, digest.digest(), StandardOpenOption.APPEND);
         String status =
-                Peer.run(version, "etcdutl", "snapshot", "status", saved.toString(), "-w", "json");
+                Tool.theirs(
+                                version,
+                                "etcdutl",
+                                "snapshot",
+                                "status",
+                                saved.toString(),
+                                "-w",
+                                "json")
+                        .ok()
+                        .out();
         assertThat(status).contains("\"totalKey\"");
         Path restored = scratch.resolve("restored");
-        Peer.run(
-                version,
-                "etcdutl",
-                "snapshot",
-                "restore",
-                saved.toString(),
-                "--name=a",
-                "--initial-cluster=a=http://127.0.0.1:1",
-                "--initial-advertise-peer-urls=http://127.0.0.1:1",
-                "--data-dir=" + restored);
+        Tool.theirs(
+                        version,
+                        "etcdutl",
+                        "snapshot",
+                        "restore",
+                        saved.toString(),
+                        "--name=a",
+                        "--initial-cluster=a=http://127.0.0.1:1",
+                        "--initial-advertise-peer-urls=http://127.0.0.1:1",
+                        "--data-dir=" + restored)
+                .ok();
         Directory read = Directory.read(disk, restored);
         assertThat(read.snapshot().metadata().index()).isPositive();
         try (Db db = Db.open(disk, restored.resolve("member/snap/db"), AT_ONCE)) {
             assertThat(db.check()).isEmpty();
         }
-        try (Peer peer = Peer.start(version, restored)) {
-            assertThat(peer.everything()).isEqualTo(before);
+        try (Server peer = Server.start(theirs(version), Place.at(restored))) {
+            assertThat(everything(peer)).isEqualTo(before);
         }
     }
 }

@@ -3,15 +3,15 @@ package io.jarnetes.tests.kubernetes.comparison;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.tests.support.Eventually;
-import io.jarnetes.tests.support.TestPorts;
+import io.jarnetes.etcd.server.start.Place;
+import io.jarnetes.etcd.server.start.Server;
+import io.jarnetes.etcd.server.start.ServerProgram;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
@@ -24,26 +24,12 @@ public final class UpstreamEtcd implements AutoCloseable {
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final String url;
-    private final UpstreamProcess process;
+    private final Server server;
 
     /** Returns when it serves. */
-    public UpstreamEtcd(Path dir) throws IOException {
-        List<Integer> ports = TestPorts.take(2);
-        url = "http://127.0.0.1:" + ports.get(0);
-        String peer = "http://127.0.0.1:" + ports.get(1);
-        List<String> args =
-                List.of(
-                        "--name=m",
-                        "--data-dir=" + dir.resolve("etcd"),
-                        "--listen-client-urls=" + url,
-                        "--advertise-client-urls=" + url,
-                        "--listen-peer-urls=" + peer,
-                        "--initial-advertise-peer-urls=" + peer,
-                        "--initial-cluster=m=" + peer,
-                        "--unsafe-no-fsync",
-                        "--log-level=error");
-        process = new UpstreamProcess("etcd-3.5.30/usr/bin/etcd", args, dir.resolve("etcd.log"));
-        Eventually.until("etcd's start", () -> revision() > 0);
+    public UpstreamEtcd(Path dir) {
+        server = Server.start(ServerProgram.theirs("3.5.30"), Place.free(dir), "--unsafe-no-fsync");
+        url = server.place().clientUrl();
     }
 
     public String url() {
@@ -93,6 +79,6 @@ public final class UpstreamEtcd implements AutoCloseable {
     @Override
     public void close() {
         client.shutdownNow();
-        process.close();
+        server.close();
     }
 }

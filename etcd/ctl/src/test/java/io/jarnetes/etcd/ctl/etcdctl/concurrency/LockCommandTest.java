@@ -1,15 +1,15 @@
 package io.jarnetes.etcd.ctl.etcdctl.concurrency;
 
-import static io.jarnetes.etcd.ctl.exchange.Hand.utf8;
+import static io.jarnetes.etcd.server.start.Hand.utf8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.etcd.ctl.exchange.Ctl;
-import io.jarnetes.etcd.ctl.exchange.Hand;
-import io.jarnetes.etcd.ctl.exchange.Place;
-import io.jarnetes.etcd.ctl.exchange.Server;
-import io.jarnetes.etcd.ctl.exchange.ServerProgram;
 import io.jarnetes.etcd.proto.etcdserverpb.DeleteRangeRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeRequest;
+import io.jarnetes.etcd.server.start.Hand;
+import io.jarnetes.etcd.server.start.Place;
+import io.jarnetes.etcd.server.start.Server;
+import io.jarnetes.etcd.server.start.ServerProgram;
 import io.jarnetes.tests.support.Eventually;
 import java.nio.file.Path;
 import java.util.ArrayList;

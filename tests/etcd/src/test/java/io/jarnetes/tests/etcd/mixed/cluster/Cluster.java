@@ -5,10 +5,11 @@ import io.jarnetes.etcd.proto.etcdserverpb.MemberListRequest;
 import io.jarnetes.etcd.proto.etcdserverpb.StatusResponse;
 import io.jarnetes.etcd.server.net.EtcdRuntime;
 import io.jarnetes.etcd.server.program.EtcdProgram;
+import io.jarnetes.etcd.server.start.Server;
+import io.jarnetes.etcd.server.start.ServerProgram;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.TestPorts;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -43,7 +44,7 @@ public final class Cluster implements AutoCloseable {
     /** Reserved together, so that no two members get the same port. */
     private final Iterator<Integer> ports;
 
-    private Cluster(Path dir, Upstream upstream, Settings settings) throws IOException {
+    private Cluster(Path dir, Upstream upstream, Settings settings) {
         this.dir = dir;
         this.upstream = upstream;
         this.settings = settings;
@@ -66,7 +67,7 @@ public final class Cluster implements AutoCloseable {
                 cluster.awaitServing(node);
             }
             return cluster;
-        } catch (IOException | RuntimeException | Error e) {
+        } catch (RuntimeException | Error e) {
             cluster.close();
             throw e;
         }
@@ -81,35 +82,25 @@ public final class Cluster implements AutoCloseable {
         return new Node(name, implementation, dir, clientUrl, host + advertised, host + listening);
     }
 
-    private void begin(Node node, Implementation implementation, String state) throws IOException {
-        List<String> flags = flags(node, state);
+    private void begin(Node node, Implementation implementation, String state) {
         Upstream version = versions.getOrDefault(node, upstream);
-        if (implementation == Implementation.GO) {
-            node.runs(implementation, GoMember.start(version, flags, node.log()));
-            return;
-        }
-        flags.add("--cluster-compatibility=" + version.compatibility());
-        node.runs(
-                implementation,
-                settings.processes()
-                        ? JavaMember.startProcess(flags, node.log())
-                        : JavaMember.start(
-                                new EtcdProgram(runtime, settings.extras()), flags, node.log()));
+        ServerProgram program =
+                implementation == Implementation.GO
+                        ? version.program()
+                        : ServerProgram.ours(version.compatibility())
+                                .with(() -> new EtcdProgram(runtime, settings.extras()))
+                                .killable(settings.processes());
+        String initial =
+                nodes.stream()
+                        .map(n -> n.name() + "=" + n.peerUrl())
+                        .collect(Collectors.joining(","));
+        String[] flags = flags(node, state).toArray(String[]::new);
+        node.runs(implementation, Server.launch(program, node.place(initial), flags));
     }
 
     private List<String> flags(Node node, String state) {
         List<String> flags = new ArrayList<>();
-        flags.add("--name=" + node.name());
-        flags.add("--data-dir=" + node.data());
-        flags.add("--listen-client-urls=" + node.clientUrl());
-        flags.add("--advertise-client-urls=" + node.clientUrl());
         flags.add("--listen-peer-urls=" + node.listenPeerUrl());
-        flags.add("--initial-advertise-peer-urls=" + node.peerUrl());
-        flags.add(
-                "--initial-cluster="
-                        + nodes.stream()
-                                .map(n -> n.name() + "=" + n.peerUrl())
-                                .collect(Collectors.joining(",")));
         flags.add("--initial-cluster-state=" + state);
         flags.add("--initial-cluster-token=" + TOKEN);
         flags.addAll(settings.flags());
@@ -122,19 +113,9 @@ public final class Cluster implements AutoCloseable {
 
     /** Waits until the member answers clients and has a leader. */
     void awaitServing(Node node) {
+        node.running().awaitServing();
         Eventually.until(
-                node + " to serve, log in " + node.log(),
-                () -> {
-                    if (!node.isRunning()) {
-                        throw new AssertionError(node + " ended: " + lastWords(node));
-                    }
-                    return endpoint(node).status().getLeader() != 0;
-                });
-    }
-
-    private static String lastWords(Node node) throws IOException {
-        List<String> lines = Files.readAllLines(node.log());
-        return String.join("\n", lines.subList(Math.max(0, lines.size() - 20), lines.size()));
+                node + " to have a leader", () -> endpoint(node).status().getLeader() != 0);
     }
 
     public Upstream upstream() {
@@ -273,11 +254,11 @@ public final class Cluster implements AutoCloseable {
     }
 
     public void stop(Node node) {
-        node.running().stop();
+        node.running().end(false);
     }
 
     public void kill(Node node) {
-        node.running().kill();
+        node.running().end(true);
     }
 
     /** Starts a member on its existing directory, possibly with the other implementation. */
@@ -296,7 +277,7 @@ public final class Cluster implements AutoCloseable {
 
     /** Ends all members, those that are processes without warning, and starts them again. */
     public void interrupt() throws IOException {
-        running().forEach(this::end);
+        running().forEach(node -> node.running().close());
         restartAll();
     }
 
@@ -355,18 +336,10 @@ public final class Cluster implements AutoCloseable {
         endpoints.values().forEach(Endpoint::close);
         for (Node node : nodes) {
             if (node.isRunning()) {
-                end(node);
+                node.running().close();
             }
         }
         network.close();
         runtime.close();
-    }
-
-    private void end(Node node) {
-        if (node.implementation() == Implementation.GO || settings.processes()) {
-            node.running().kill();
-        } else {
-            node.running().stop();
-        }
     }
 }

@@ -1,6 +1,10 @@
 package io.jarnetes.tests.etcd.mixed.cluster;
 
+import io.jarnetes.etcd.server.start.Place;
+import io.jarnetes.etcd.server.start.Server;
+import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A member of the cluster: its name, data directory and URLs, and the running program, if any. */
@@ -11,7 +15,7 @@ public final class Node {
     private final String peerUrl;
     private final String listenPeerUrl;
     private Implementation implementation;
-    private volatile @Nullable Running running;
+    private volatile @Nullable Server running;
 
     Node(
             String name,
@@ -57,16 +61,26 @@ public final class Node {
         return listenPeerUrl;
     }
 
-    void runs(Implementation whose, Running member) {
+    Place place(String initialCluster) {
+        return new Place(
+                name,
+                data(),
+                URI.create(clientUrl),
+                URI.create(peerUrl),
+                initialCluster,
+                List.of());
+    }
+
+    void runs(Implementation whose, Server member) {
         implementation = whose;
         running = member;
     }
 
     boolean isRunning() {
-        return running != null && running.isAlive();
+        return running != null && running.alive();
     }
 
-    public Running running() {
+    public Server running() {
         if (running == null) {
             throw new IllegalStateException("member " + name + " was not started");
         }

@@ -1,5 +1,6 @@
 package io.jarnetes.tests.etcd.mixed.cluster;
 
+import io.jarnetes.etcd.server.start.ServerProgram;
 import io.jarnetes.tests.support.UpstreamPrograms;
 import java.nio.file.Path;
 
@@ -31,8 +32,8 @@ public record Upstream(String folder, String compatibility, String catchUp) {
     public static final Upstream V3_7_AMONG_3_6 =
             new Upstream("etcd-3.7", "3.6", "--snapshot-catchup-entries");
 
-    public Path etcd() {
-        return UpstreamPrograms.path(folder + "/usr/bin/etcd");
+    ServerProgram program() {
+        return ServerProgram.theirs(folder.substring("etcd-".length()));
     }
 
     public Path etcdctl() {

@@ -1,20 +1,27 @@
-package io.jarnetes.etcd.ctl.exchange;
+package io.jarnetes.etcd.server.start;
 
 import io.jarnetes.base.Invocation;
 import io.jarnetes.etcd.server.program.EtcdProgram;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** This project's etcd as a separate process, which can be stopped and killed. */
-final class EtcdProcess {
-    private static final long LONGEST_STOP_MILLIS = 10_000;
-
-    private EtcdProcess() {}
+/** The program alone, for tests that run before the jar is built. */
+public final class EtcdMain {
+    private EtcdMain() {}
 
     public static void main(String[] args) throws Exception {
         CompletableFuture<Void> stop = new CompletableFuture<>();
         Thread main = Thread.currentThread();
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(stop, main)));
+        Runtime.getRuntime()
+                .addShutdownHook(
+                        new Thread(() -> {
+                            stop.complete(null);
+                            try {
+                                main.join(10_000);
+                            } catch (InterruptedException e) {
+                                Thread.currentThread().interrupt();
+                            }
+                        }));
         int status =
                 new EtcdProgram()
                         .run(
@@ -25,14 +32,5 @@ final class EtcdProcess {
                                         System.err,
                                         stop));
         Runtime.getRuntime().halt(status);
-    }
-
-    private static void stop(CompletableFuture<Void> stop, Thread main) {
-        stop.complete(null);
-        try {
-            main.join(LONGEST_STOP_MILLIS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 }

@@ -1,10 +1,8 @@
-package io.jarnetes.etcd.ctl.exchange;
+package io.jarnetes.etcd.server.start;
 
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.AbstractStub;
 import io.grpc.stub.MetadataUtils;
@@ -22,21 +20,13 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.util.EnumSet;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** A client of one member, with all of etcd's services. */
 public final class Hand implements AutoCloseable {
     private static final Metadata.Key<String> TOKEN =
             Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
-    private static final Set<Status.Code> NOT_SERVING =
-            EnumSet.of(
-                    Status.Code.UNAVAILABLE,
-                    Status.Code.DEADLINE_EXCEEDED,
-                    Status.Code.CANCELLED,
-                    Status.Code.UNKNOWN,
-                    Status.Code.INTERNAL);
+
     private static final int LARGEST_MESSAGE_BYTES = 64 << 20;
     private static final long CALL_SECONDS = 60;
 
@@ -83,20 +73,6 @@ public final class Hand implements AutoCloseable {
 
     public MaintenanceGrpc.MaintenanceBlockingStub maintenance() {
         return with(MaintenanceGrpc.newBlockingStub(channel));
-    }
-
-    /** Whether a linearizable read gets an answer, including the error that a login is needed. */
-    boolean serves() {
-        try {
-            KVGrpc.newBlockingStub(channel)
-                    .withDeadlineAfter(5, TimeUnit.SECONDS)
-                    .range(RangeRequest.newBuilder().setKey(utf8("serves")).build());
-            return true;
-        } catch (StatusRuntimeException e) {
-            // After a refused connection, gRPC would wait a second before it tries again.
-            channel.resetConnectBackoff();
-            return !NOT_SERVING.contains(e.getStatus().getCode());
-        }
     }
 
     /**
