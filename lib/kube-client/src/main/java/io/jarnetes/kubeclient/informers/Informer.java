@@ -88,6 +88,7 @@ public final class Informer implements Activity, AutoCloseable {
     private final Reflector reflector;
     private final Log log;
     private final Supervisor supervisor;
+    private final MetadataMemory.Share memory;
 
     /**
      * Guards the objects. No handler runs under it, or two that read each other's would deadlock.
@@ -118,7 +119,16 @@ public final class Informer implements Activity, AutoCloseable {
             PartTable parts,
             Log log,
             Supervisor supervisor) {
-        this(client, resource, path, query, Reflector.Content.OBJECTS, parts, log, supervisor);
+        this(
+                client,
+                resource,
+                path,
+                query,
+                Reflector.Content.OBJECTS,
+                MetadataMemory.unlimited(),
+                parts,
+                log,
+                supervisor);
     }
 
     private Informer(
@@ -127,10 +137,12 @@ public final class Informer implements Activity, AutoCloseable {
             String path,
             String query,
             Reflector.Content content,
+            MetadataMemory.Share memory,
             PartTable parts,
             Log log,
             Supervisor supervisor) {
         this.resource = resource;
+        this.memory = memory;
         this.log = log;
         this.supervisor = supervisor;
         this.reflector =
@@ -138,15 +150,24 @@ public final class Informer implements Activity, AutoCloseable {
     }
 
     /** An informer that reads only the metadata of objects. */
-    public static Informer ofMetadata(
+    static Informer ofMetadata(
             ApiClient client,
             Resource resource,
             String path,
+            MetadataMemory memory,
             PartTable parts,
             Log log,
             Supervisor supervisor) {
         return new Informer(
-                client, resource, path, "", Reflector.Content.METADATA, parts, log, supervisor);
+                client,
+                resource,
+                path,
+                "",
+                Reflector.Content.METADATA,
+                memory.share(),
+                parts,
+                log,
+                supervisor);
     }
 
     public Resource resource() {
@@ -194,12 +215,20 @@ public final class Informer implements Activity, AutoCloseable {
                 thread =
                         Thread.ofVirtual()
                                 .name("informer-" + resource.plural())
-                                .start(supervisor.vital(reflector));
+                                .start(supervisor.vital(this::follow));
             }
         } finally {
             lock.unlock();
         }
         return this;
+    }
+
+    private void follow() {
+        try {
+            reflector.run();
+        } finally {
+            memory.release();
+        }
     }
 
     /**
@@ -363,7 +392,17 @@ public final class Informer implements Activity, AutoCloseable {
 
         @Override
         public KubeObject reuse(KubeObject listed) {
-            return get(listed.key()).filter(known -> sameVersion(known, listed)).orElse(listed);
+            Optional<KubeObject> same =
+                    get(listed.key()).filter(known -> sameVersion(known, listed));
+            if (same.isEmpty()) {
+                memory.list(listed);
+            }
+            return same.orElse(listed);
+        }
+
+        @Override
+        public void listEnded() {
+            memory.endList();
         }
 
         private static boolean sameVersion(KubeObject one, KubeObject other) {
@@ -390,6 +429,7 @@ public final class Informer implements Activity, AutoCloseable {
 
         @Override
         public void changed(KubeObject object) {
+            memory.check(object);
             apply(() -> put(object));
         }
 
@@ -430,6 +470,10 @@ public final class Informer implements Activity, AutoCloseable {
                 before = null;
             }
             objects.put(object.key(), object);
+            memory.add(object);
+            if (before != null) {
+                memory.remove(before);
+            }
             for (ObjectIndex index : indexes.values()) {
                 if (before != null) {
                     index.remove(before);
@@ -472,6 +516,7 @@ public final class Informer implements Activity, AutoCloseable {
             if (before == null) {
                 return;
             }
+            memory.remove(before);
             indexes.values().forEach(index -> index.remove(before));
             reached(object.resourceVersion());
             calls.add(() -> deliver(object, handler -> handler.deleted(object)));

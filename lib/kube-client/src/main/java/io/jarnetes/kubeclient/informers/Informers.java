@@ -24,6 +24,7 @@ public final class Informers implements AutoCloseable {
     private final Map<Resource, Informer> metadata = new LinkedHashMap<>();
     private final Map<String, Informer> named = new LinkedHashMap<>();
     private final PartTable parts = new PartTable();
+    private final MetadataMemory memory = new MetadataMemory(Reflector.MAX_METADATA_BYTES);
     private boolean closed;
 
     /**
@@ -95,7 +96,8 @@ public final class Informers implements AutoCloseable {
                 : metadata.computeIfAbsent(
                         resource,
                         r ->
-                                Informer.ofMetadata(client, r, r.path(), parts, log, supervisor)
+                                Informer.ofMetadata(
+                                                client, r, r.path(), memory, parts, log, supervisor)
                                         .start());
     }
 

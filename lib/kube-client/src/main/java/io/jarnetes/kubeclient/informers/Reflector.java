@@ -26,12 +26,15 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class Reflector implements Runnable, AutoCloseable {
 
-    /** Receives the objects. */
+    /** Receives the objects. It may refuse one with an {@link ApiException}. */
     interface Sink {
         /** The object that the sink has in the same version, or else the given one. */
         KubeObject reuse(KubeObject listed);
 
         void replace(List<KubeObject> current);
+
+        /** A list has ended, with {@link #replace} or with a failure. */
+        void listEnded();
 
         void changed(KubeObject object);
 
@@ -59,7 +62,7 @@ final class Reflector implements Runnable, AutoCloseable {
     private static final String PAGE_LIMIT = "&limit=5000";
 
     /** Metadata is listed for every resource, so the list may come from an aggregated API. */
-    private static final long MAX_METADATA_BYTES = Runtime.getRuntime().maxMemory() / 3;
+    static final long MAX_METADATA_BYTES = Runtime.getRuntime().maxMemory() / 3;
 
     private static final int WATCH_SECONDS = 300;
     private static final long FIRST_BACKOFF_MILLIS = 20;
@@ -113,7 +116,11 @@ final class Reflector implements Runnable, AutoCloseable {
             while (!closed) {
                 try {
                     if (version.isEmpty()) {
-                        version = list();
+                        try {
+                            version = list();
+                        } finally {
+                            sink.listEnded();
+                        }
                     }
                     long opened = System.nanoTime();
                     version = watch(version);

@@ -15,6 +15,7 @@ import io.jarnetes.kubeclient.http.Body;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.kubeconfig.KubeConfig;
+import io.jarnetes.tests.support.Eventually;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,6 +26,8 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -144,6 +147,53 @@ class StreamedListsTest {
             answer("resourceVersion=&limit", page("b", "")).close();
             answer("watch=1", "");
             assertThat(pods.list()).singleElement().isSameAs(unchanged);
+        }
+    }
+
+    private Informer ofMetadata(MetadataMemory memory) {
+        Supervisor supervisor = new Supervisor(Log.none(), _ -> {});
+        return Informer.ofMetadata(
+                        client,
+                        Resource.PODS,
+                        "/pods",
+                        memory,
+                        new PartTable(),
+                        Log.none(),
+                        supervisor)
+                .start();
+    }
+
+    private static String events(String type, int from, int to) {
+        return IntStream.range(from, to)
+                .mapToObj(i -> "{'type':'%s','object':%s}\n".formatted(type, item("p" + i)))
+                .collect(Collectors.joining());
+    }
+
+    @Test
+    void watchesAndListsOfMetadataShareOneLimit() throws Exception {
+        MetadataMemory memory = new MetadataMemory(1_500_000);
+        try (Informer flooded = ofMetadata(memory)) {
+            answer("resourceVersion=0", page("a", "")).close();
+            // Objects that have come and gone don't count.
+            String turnover = (events("ADDED", 0, 1000) + events("DELETED", 0, 1000)).repeat(3);
+            HttpExchange watch = answer("watch=1", turnover + events("ADDED", 5000, 5001));
+            Eventually.until("the last event", () -> flooded.get("p5000").isPresent());
+            try (watch) {
+                watch.getResponseBody().write(json(events("ADDED", 0, 1700)));
+            } catch (IOException _) {
+                // The informer may hang up before the last events are written.
+            }
+            assertThat(requests.take().getRequestURI().getQuery()).doesNotContain("watch");
+            assertThat(flooded.size()).isBetween(1000, 1699);
+
+            try (Informer other = ofMetadata(memory)) {
+                String two = "{'items':[%s,%s]}".formatted(item("a"), item("b"));
+                answer("resourceVersion=0", two).close();
+                // The first list was refused, but a small one still fits.
+                answer("resourceVersion=&limit", page("a", "")).close();
+                other.awaitSynced();
+                assertThat(other.size()).isOne();
+            }
         }
     }
 
