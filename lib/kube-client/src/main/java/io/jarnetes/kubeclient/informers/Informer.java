@@ -392,12 +392,8 @@ public final class Informer implements Activity, AutoCloseable {
 
         @Override
         public KubeObject reuse(KubeObject listed) {
-            Optional<KubeObject> same =
-                    get(listed.key()).filter(known -> sameVersion(known, listed));
-            if (same.isEmpty()) {
-                memory.list(listed);
-            }
-            return same.orElse(listed);
+            memory.list(listed);
+            return get(listed.key()).filter(known -> sameVersion(known, listed)).orElse(listed);
         }
 
         @Override
@@ -429,7 +425,7 @@ public final class Informer implements Activity, AutoCloseable {
 
         @Override
         public void changed(KubeObject object) {
-            memory.check(object);
+            memory.check(object, get(object.key()).orElse(null));
             apply(() -> put(object));
         }
 

@@ -4,6 +4,7 @@ import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -54,21 +55,30 @@ final class MetadataMemory {
         private long listedBytes;
 
         /**
-         * @throws ApiException if this object doesn't fit any more
+         * @param before the object that it replaces, if any
+         * @throws ApiException if the change doesn't fit
          */
-        void check(KubeObject object) {
+        void check(KubeObject object, @Nullable KubeObject before) {
+            require(size(object) - (before == null ? 0 : size(before)), 0);
+        }
+
+        /**
+         * Counts an object of a list that is still arriving, until {@link #endList}. The list will
+         * replace all held objects, so these don't count, or a full informer could never shrink.
+         */
+        void list(KubeObject object) {
             long more = size(object);
-            if (usedBytes.get() + more > maxBytes
-                    && heldBytes + listedBytes + more > maxBytes / ASSURED_PART) {
+            require(more, heldBytes);
+            listedBytes += use(more);
+        }
+
+        private void require(long more, long ignored) {
+            if (more > 0
+                    && usedBytes.get() - ignored + more > maxBytes
+                    && heldBytes + listedBytes - ignored + more > maxBytes / ASSURED_PART) {
                 String message = "its objects need more memory than the heap allows";
                 throw ApiException.of(INSUFFICIENT_STORAGE, Trees.object().put("message", message));
             }
-        }
-
-        /** Counts an object of a list that is still arriving, until {@link #endList}. */
-        void list(KubeObject object) {
-            check(object);
-            listedBytes += use(size(object));
         }
 
         void endList() {

@@ -183,7 +183,7 @@ class StreamedListsTest {
             } catch (IOException _) {
                 // The informer may hang up before the last events are written.
             }
-            assertThat(requests.take().getRequestURI().getQuery()).doesNotContain("watch");
+            HttpExchange relist = answer("resourceVersion=&limit", "");
             assertThat(flooded.size()).isBetween(1000, 1699);
 
             try (Informer other = ofMetadata(memory)) {
@@ -194,6 +194,13 @@ class StreamedListsTest {
                 other.awaitSynced();
                 assertThat(other.size()).isOne();
             }
+
+            // Once objects are deleted, the flooded informer follows again.
+            try (relist) {
+                relist.getResponseBody()
+                        .write(json("{'items':[%s,%s]}".formatted(item("b"), item("c"))));
+            }
+            Eventually.until("the new list", () -> flooded.size() == 2);
         }
     }
 
