@@ -8,8 +8,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets unusually large answers of webhooks take turns. The limits of one answer don't protect the
- * heap, because hundreds of requests may call a webhook at once.
+ * Allows only one unusually large answer of a webhook at a time. The limits of one answer don't
+ * protect the heap, because hundreds of requests may call a webhook at once.
  */
 public final class LargeAnswers {
 
@@ -20,12 +20,23 @@ public final class LargeAnswers {
 
     /** Runs a write, which keeps its turn to the end, because a patch lives on in the object. */
     public static void keptDuring(Runnable write) {
-        Set<Semaphore> taken = new HashSet<>();
+        run(Set.of(), write);
+    }
+
+    private static void run(Set<Semaphore> lent, Runnable work) {
+        Set<Semaphore> taken = new HashSet<>(lent);
         try {
-            ScopedValue.where(OF_WRITE, taken).run(write);
+            ScopedValue.where(OF_WRITE, taken).run(work);
         } finally {
+            taken.removeAll(lent);
             taken.forEach(Semaphore::release);
         }
+    }
+
+    /** Lets work on another thread use the turn that this thread's write already has. */
+    public static Runnable inherited(Runnable work) {
+        Set<Semaphore> held = Set.copyOf(OF_WRITE.orElse(Set.of()));
+        return () -> run(held, work);
     }
 
     /** One call's claim to the turn. Used by one thread. */
@@ -41,8 +52,10 @@ public final class LargeAnswers {
         void take(Duration patience) {
             Set<Semaphore> taken = OF_WRITE.orElse(own);
             try {
-                if (taken.contains(turn)
-                        || turn.tryAcquire(patience.toNanos(), TimeUnit.NANOSECONDS)) {
+                if (taken.contains(turn)) {
+                    return;
+                }
+                if (turn.tryAcquire(patience.toNanos(), TimeUnit.NANOSECONDS)) {
                     taken.add(turn);
                     return;
                 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.jarnetes.apiserver.server.errors.ApiException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class AnswerLimitsTest {
@@ -52,6 +53,18 @@ class AnswerLimitsTest {
                     .hasMessageContaining("large answers of webhooks");
         });
         takeTurn();
+    }
+
+    @Test
+    void aWriteLendsItsTurnToItsParallelCalls() {
+        LargeAnswers.keptDuring(() -> {
+            takeTurn();
+            CompletableFuture.runAsync(
+                            LargeAnswers.inherited(this::takeTurn), Thread::startVirtualThread)
+                    .join();
+            assertThatThrownBy(() -> LargeAnswers.keptDuring(this::takeTurn))
+                    .hasMessageContaining("large answers of webhooks");
+        });
     }
 
     @Test

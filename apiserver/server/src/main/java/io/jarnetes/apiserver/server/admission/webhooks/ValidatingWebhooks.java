@@ -9,6 +9,7 @@ import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.reviews.HookException;
 import io.jarnetes.apiserver.server.trace.RequestListener;
 import io.jarnetes.apiserver.server.trace.WaitTime;
+import io.jarnetes.apiserver.server.webhook.LargeAnswers;
 import io.jarnetes.base.log.Log;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,7 +101,9 @@ final class ValidatingWebhooks implements AdmissionPlugin {
             threads.add(
                     Thread.ofVirtual()
                             .name("webhook-" + match.webhook.name())
-                            .start(RequestListener.current().inherited(task)));
+                            .start(
+                                    RequestListener.current()
+                                            .inherited(LargeAnswers.inherited(task))));
         }
         try {
             for (CompletableFuture<Void> answer : answers) {
