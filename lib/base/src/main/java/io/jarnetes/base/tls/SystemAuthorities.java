@@ -5,6 +5,7 @@ import io.jarnetes.text.pem.Pem;
 import io.jarnetes.text.pem.TlsException;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
@@ -67,7 +68,10 @@ final class SystemAuthorities {
                 named(folders)
                         .flatMap(folder -> Stream.ofNullable(folder.listFiles(File::isFile)))
                         .flatMap(Stream::of);
+        // Debian's folder has the bundle again, and two links to each certificate.
         return Stream.concat(bundle, others)
+                .flatMap(SystemAuthorities::real)
+                .distinct()
                 .flatMap(file -> inFile(file).stream())
                 .distinct()
                 .toList();
@@ -78,9 +82,17 @@ final class SystemAuthorities {
         return names.stream().filter(name -> !name.isEmpty()).map(File::new);
     }
 
-    private static List<X509Certificate> inFile(File file) {
+    private static Stream<Path> real(File file) {
         try {
-            return Pem.usableCertificates(Pem.read(file.toPath()));
+            return Stream.of(file.toPath().toRealPath());
+        } catch (IOException e) {
+            return Stream.empty();
+        }
+    }
+
+    private static List<X509Certificate> inFile(Path file) {
+        try {
+            return Pem.usableCertificates(Pem.read(file));
         } catch (TlsException e) {
             return List.of();
         }
