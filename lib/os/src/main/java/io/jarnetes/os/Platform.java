@@ -39,6 +39,9 @@ public sealed interface Platform permits Unix, Windows {
     /** Prepares a program that will get exactly these words; the first one is its name. */
     ProcessBuilder process(List<String> command);
 
+    /** Whether Java can give this text to another program unchanged, as a word or variable. */
+    boolean canPass(String text);
+
     /** Whether containers can share this machine's kernel, as real workers do. */
     boolean runsContainers();
 

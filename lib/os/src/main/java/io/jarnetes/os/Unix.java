@@ -3,6 +3,7 @@ package io.jarnetes.os;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.channels.FileChannel;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
@@ -29,6 +30,12 @@ abstract sealed class Unix implements Platform permits Linux, MacOs {
     @Override
     public ProcessBuilder process(List<String> command) {
         return new ProcessBuilder(command);
+    }
+
+    /** Java encodes it for the locale, and writes a question mark for each missing letter. */
+    @Override
+    public boolean canPass(String text) {
+        return Charset.forName(System.getProperty("sun.jnu.encoding")).newEncoder().canEncode(text);
     }
 
     @Override

@@ -60,6 +60,11 @@ final class Windows implements Platform {
     }
 
     @Override
+    public boolean canPass(String text) {
+        return true;
+    }
+
+    @Override
     public FileChannel openPrivate(Path file, Set<? extends OpenOption> options)
             throws IOException {
         if (Files.exists(file)) {

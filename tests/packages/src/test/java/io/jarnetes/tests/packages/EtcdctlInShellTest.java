@@ -124,6 +124,16 @@ class EtcdctlInShellTest {
     }
 
     @Test
+    void withoutALauncherALockRefusesWordsThatItsLocaleWouldChange() {
+        Tools.Result result =
+                run(
+                        "LC_ALL=C $JAVA_HOME/bin/java -jar $JARNETES_JAR etcdctl lock l -- echo $'K\\xc3\\xb6ln'");
+
+        assertThat(result.output()).contains("set LC_ALL=C.UTF-8").doesNotContain("K??ln");
+        assertThat(result.status()).isOne();
+    }
+
+    @Test
     void readingASnapshotPrintsNoWarningsOfTheRuntime() {
         Tools.Result result = run("ours snapshot save s.db && ours snapshot status s.db");
 

@@ -37,7 +37,6 @@ public final class CurrentMember {
     /**
      * Tries all members at once, because one that is paused or cut off fails only at its time-out.
      *
-     * @param members at least one
      * @param attempt throws unless the member is current
      * @param discard releases the results that come after the first
      * @return the first result, or the last failure if all attempts fail
@@ -45,6 +44,9 @@ public final class CurrentMember {
     public static <M, T> CompletableFuture<T> first(
             List<M> members, Function<M, T> attempt, Consumer<T> discard) {
         CompletableFuture<T> first = new CompletableFuture<>();
+        if (members.isEmpty()) {
+            first.completeExceptionally(new IllegalArgumentException("there is no member to ask"));
+        }
         AtomicInteger left = new AtomicInteger(members.size());
         for (M member : members) {
             Runnable ask =

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The end of a program that was run for a watch event or while holding a lock.
@@ -34,6 +35,14 @@ public record ChildExit(int status, String problem, boolean found) {
             if (!Bytes.of(Bytes.text(word)).equals(word)) {
                 return new ChildExit(
                         1, "exec: the argument " + GoQuote.ofBytes(word) + " is not UTF-8", false);
+            }
+        }
+        for (String word : Stream.concat(words.stream(), env.values().stream()).toList()) {
+            if (!Platform.current().canPass(Bytes.text(word))) {
+                return new ChildExit(
+                        1,
+                        "exec: Java can't pass non-ASCII text in this locale; set LC_ALL=C.UTF-8",
+                        false);
             }
         }
         ProcessBuilder builder =
