@@ -67,7 +67,8 @@ final class PrivateKeys {
                     .generatePrivate(new PKCS8EncodedKeySpec(Der.bytes(key)));
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             // Java 27 throws the latter for a damaged EC key.
-            throw new IllegalArgumentException("it isn't a valid " + algorithm + " key", e);
+            String limit = algorithm.equals("RSA") ? " with two primes" : "";
+            throw new IllegalArgumentException("it isn't a valid " + algorithm + " key" + limit, e);
         }
     }
 

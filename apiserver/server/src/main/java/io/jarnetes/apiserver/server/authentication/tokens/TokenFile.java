@@ -48,6 +48,8 @@ public final class TokenFile implements TokenAuthenticator {
                                 + "' must have at least 3 columns (token, user name, user uid),"
                                 + " found "
                                 + columns.size()
+                                + " in line "
+                                + number
                                 + (line.matches(".*[;\t].*") ? ": separate them with commas" : ""));
             }
             List<String> groups =

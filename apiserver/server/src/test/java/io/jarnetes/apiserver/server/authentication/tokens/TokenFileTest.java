@@ -41,7 +41,7 @@ class TokenFileTest {
                     """
                     secret,zoë,1 | ISO-8859-1 | line 2: unknown encoding: save the file as UTF-8
                     secret,zoe,1 | UTF-16BE | line 1: unknown encoding
-                    secret;zoe;1 | UTF-8 | found 1: separate them with commas
+                    secret;zoe;1 | UTF-8 | found 1 in line 2: separate them with commas
                     secret,zoe,1,"a,b | UTF-8 | line 2: extraneous or missing "
                     """)
     void refusalsNameTheCause(String line, String charset, String message) {
