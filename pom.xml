@@ -60,9 +60,8 @@
     <module>testing/host</module>
     <module>launcher</module>
     <module>hack/benchmarks</module>
-    <module>testing/defaults</module>
-    <module>testing/junit</module>
     <module>testing/core</module>
+    <module>testing/starter</module>
     <module>tests</module>
     <module>tests/support</module>
     <module>tests/architecture</module>

@@ -1,5 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<project xmlns="http://maven.apache.org/POM/4.0.0">
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>io.jarnetes</groupId>
@@ -8,56 +10,109 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>testing-core</artifactId>
-  <name>Jarnetes for Java tests, without libraries</name>
-  <description>The classes of io.jarnetes:testing, for projects that have their own Fabric8 and JUnit.</description>
+  <name>Jarnetes for Java tests</name>
+  <description>A Kubernetes API with controllers and simulated nodes for JUnit tests.</description>
 
-  <!--
-    Both jars have the classes. If io.jarnetes:testing got them from here, a project would lose them
-    if it excludes io.jarnetes:*, or if its repository has no copy of this artifact.
-  -->
   <properties>
-    <library>${project.basedir}/../junit/target</library>
+    <!-- Those who test with it may have an older Java than the control plane, which runs apart. -->
+    <maven.compiler.release>17</maven.compiler.release>
   </properties>
 
   <dependencies>
+    <!-- Every library is optional, so that this artifact changes none of a project's versions. -->
     <dependency>
-      <!-- Only makes Maven build the classes first. -->
-      <groupId>io.jarnetes</groupId>
-      <artifactId>testing</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-client</artifactId>
       <version>${fabric8.version}</version>
-      <scope>provided</scope>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>io.fabric8</groupId>
+          <artifactId>kubernetes-httpclient-vertx-5</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <!-- Our tests use the HTTP client that io.jarnetes:testing brings. -->
+      <groupId>io.fabric8</groupId>
+      <artifactId>kubernetes-httpclient-jdk</artifactId>
+      <version>${fabric8.version}</version>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>
-      <groupId>org.jspecify</groupId>
-      <artifactId>jspecify</artifactId>
-      <scope>provided</scope>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- hack/bench testing measures beside it. -->
+      <groupId>io.fabric8</groupId>
+      <artifactId>kubernetes-server-mock</artifactId>
+      <version>${fabric8.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>io.fabric8</groupId>
+          <artifactId>kubernetes-httpclient-vertx-5</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.kubernetes</groupId>
+      <artifactId>client-java</artifactId>
+      <version>${kubernetes.java.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>com.fasterxml.jackson.core</groupId>
+          <artifactId>jackson-databind</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 
   <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <classesDirectory>${library}/classes</classesDirectory>
-        </configuration>
-      </plugin>
-    </plugins>
+    <pluginManagement>
+      <!-- The tests have the official client, so they would refuse to run beside a real cluster. -->
+      <plugins>
+        <plugin>
+          <artifactId>maven-surefire-plugin</artifactId>
+          <configuration>
+            <environmentVariables>
+              <KUBECONFIG>${project.basedir}/src/test/testdata/no-cluster.kubeconfig</KUBECONFIG>
+            </environmentVariables>
+          </configuration>
+        </plugin>
+        <plugin>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <configuration>
+            <environmentVariables>
+              <KUBECONFIG>${project.basedir}/src/test/testdata/no-cluster.kubeconfig</KUBECONFIG>
+            </environmentVariables>
+          </configuration>
+        </plugin>
+      </plugins>
+    </pluginManagement>
   </build>
 
   <profiles>
     <profile>
+      <!-- By hack/package: what others get, so that a test needs no installed control plane. -->
       <id>publish</id>
       <dependencies>
         <dependency>
@@ -70,26 +125,30 @@
       <build>
         <plugins>
           <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>build-helper-maven-plugin</artifactId>
-            <version>3.6.1</version>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>3.4.0</version>
             <executions>
               <execution>
+                <id>sources</id>
                 <goals>
-                  <goal>attach-artifact</goal>
+                  <goal>jar-no-fork</goal>
                 </goals>
-                <configuration>
-                  <artifacts>
-                    <artifact>
-                      <file>${library}/testing-${project.version}-sources.jar</file>
-                      <classifier>sources</classifier>
-                    </artifact>
-                    <artifact>
-                      <file>${library}/testing-${project.version}-javadoc.jar</file>
-                      <classifier>javadoc</classifier>
-                    </artifact>
-                  </artifacts>
-                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.12.0</version>
+            <configuration>
+              <doclint>all,-missing</doclint>
+              <quiet>true</quiet>
+            </configuration>
+            <executions>
+              <execution>
+                <id>javadoc</id>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
               </execution>
             </executions>
           </plugin>

@@ -27,7 +27,7 @@
       <dependencies>
         <dependency>
           <groupId>io.jarnetes</groupId>
-          <artifactId>testing-core</artifactId>
+          <artifactId>testing</artifactId>
           <version>${project.version}</version>
           <type>pom</type>
           <scope>test</scope>

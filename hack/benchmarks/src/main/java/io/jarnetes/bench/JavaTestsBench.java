@@ -25,7 +25,7 @@ final class JavaTestsBench {
     JavaTestsBench(Run run) {
         this.run = run;
         programs = run.programs();
-        target = programs.top().resolve("testing/junit/target");
+        target = programs.top().resolve("testing/core/target");
     }
 
     void run() throws IOException, InterruptedException {
@@ -75,7 +75,8 @@ final class JavaTestsBench {
         // A JVM opens every jar on its class path, so each side gets only those that its users
         // have.
         String wanted =
-                "/(junit|assertj)/" + (server.equals("mock") ? "|mock|/vertx/|/bouncycastle/" : "");
+                "/(junit|assertj)/"
+                        + (server.equals("mock") ? "|mock|/vertx/|/netty/|/bouncycastle/" : "");
         String jars =
                 Stream.concat(
                                 libraries("runtime"),

@@ -33,7 +33,7 @@ class PlatformRulesTest {
     void theTestLibraryQuotesLikeOs() throws IOException {
         String file = "%s/src/main/java/io/jarnetes/%s/WindowsWords.java";
         String original = Files.readString(Checkout.path(file.formatted("lib/os", "os")));
-        assertThat(Checkout.path(file.formatted("testing/junit", "testing")))
+        assertThat(Checkout.path(file.formatted("testing/core", "testing")))
                 .hasContent(original.replace("io.jarnetes.os;", "io.jarnetes.testing;"));
     }
 

@@ -29,8 +29,8 @@ final class DependencyMatrix {
         root = projects.withPom(POM.formatted(ROOT + "<modules></modules>"));
     }
 
-    /** Adds a project with these dependencies, and returns its own coordinates. */
-    String add(String dependencies) throws IOException {
+    /** Adds a project with these dependencies. */
+    void add(String dependencies) throws IOException {
         String name = "m" + modules.size();
         modules.add(dependencies);
         String body =
@@ -39,12 +39,6 @@ final class DependencyMatrix {
         Files.writeString(
                 Files.createDirectory(root.resolve(name)).resolve("pom.xml"), POM.formatted(body));
         UserProjects.edit(root.resolve("pom.xml"), "</modules>", "<module>" + name + "</module>$0");
-        return "matrix:" + name + ":1:compile:pom";
-    }
-
-    /** Returns a dependency that brings the given ones at this depth; 1 is a direct dependency. */
-    String atDepth(int depth, String dependencies) throws IOException {
-        return depth == 1 ? dependencies : add(atDepth(depth - 1, dependencies));
     }
 
     void resolve() {

@@ -10,9 +10,7 @@ import io.jarnetes.tests.support.scenarios.Scenarios;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -29,10 +27,10 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The Maven artifacts of {@code hack/package}, in the examples and in other users' projects.
  *
  * <p>It builds the projects in {@code testing/examples}, which aren't modules. It also resolves
- * projects with and without our dependency and compares their versions, and runs the guide's
- * project beside Testcontainers, jetcd and Mockito. Only the guide's first project is built in
- * every run; the others are scenarios. The seed picks a part to remove from the operator, whose
- * tests must then fail, and a version conflict, which the printed BOM must cure.
+ * projects with and without testing-core and compares their versions, and runs the guide's project
+ * beside Testcontainers, jetcd and Mockito. Only the guide's first project is built in every run;
+ * the others are scenarios. The seed picks a part to remove from the operator, whose tests must
+ * then fail, and a version conflict, which the printed advice must cure.
  */
 @Tag("packages")
 class JavaProjectsTest {
@@ -95,16 +93,13 @@ class JavaProjectsTest {
                                 "other-libraries",
                                 JavaProjectsTest::theDefaultsWorkBesideOtherLibraries),
                         build(
-                                "only-the-classes",
-                                JavaProjectsTest::theClassesNeedNoOtherArtifactOfOursAndNoNewJunit),
-                        build(
                                 "own-versions",
                                 versions(),
                                 JavaProjectsTest::theLibraryRunsWithTheProjectsVersions),
                         build(
                                 "conflict",
                                 conflicts(),
-                                JavaProjectsTest::aConflictNamesTheBomThatCuresIt)));
+                                JavaProjectsTest::aConflictNamesTheArtifactThatCuresIt)));
     }
 
     private static Scenario<Executable> build(String name, Executable steps) {
@@ -243,60 +238,36 @@ class JavaProjectsTest {
 
     @Test
     void aProjectKeepsAllItsVersionsAndShipsNothingOfOurs() throws IOException {
-        String ours = projects.ours("testing");
         String core = projects.ours("testing-core");
         DependencyMatrix matrix = new DependencyMatrix(projects);
-        List<String> cases = new ArrayList<>(OWN_LIBRARIES);
-        cases.add(matrix.atDepth(5, SDK));
-        cases.add(matrix.atDepth(6, String.join(" ", JUNIT + "6.1.3", NETTY, JACKSON)));
-        cases.add(matrix.atDepth(7, FABRIC8 + "7.9.0 org.jspecify:jspecify:0.3.0"));
-        for (String own : cases) {
+        for (String own : OWN_LIBRARIES) {
             matrix.add(own);
             matrix.add(core + " " + own);
-            matrix.add(ours + " " + own);
-            matrix.add(own + " " + ours);
         }
         matrix.resolve();
-        for (String own : cases) {
-            assertThat(without("io.jarnetes:", matrix.resolved(core + " " + own)))
-                    .hasSameElementsAs(matrix.resolved(own));
-            List<String> before = without(ANNOTATIONS, matrix.resolved(own));
-            for (String both : List.of(ours + " " + own, own + " " + ours)) {
-                List<String> after = matrix.resolved(both);
-                assertThat(without(ANNOTATIONS, after))
-                        .as(both)
-                        .containsAll(before)
-                        .filteredOn(each -> !before.contains(each))
-                        .isNotEmpty()
-                        .allMatch(each -> each.endsWith(":test"));
-                annotations(matrix.resolved(own))
-                        .ifPresent(old -> {
-                            List<String> now = annotations(after).orElseThrow();
-                            assertThat(now.getFirst())
-                                    .as(both)
-                                    .isGreaterThanOrEqualTo(old.getFirst());
-                            assertThat(now.getLast()).as(both).isEqualTo(old.getLast());
-                        });
-            }
+        for (String own : OWN_LIBRARIES) {
+            List<String> after = matrix.resolved(core + " " + own);
+            assertThat(without("io.jarnetes:", after)).hasSameElementsAs(matrix.resolved(own));
+            assertThat(after)
+                    .filteredOn(each -> each.startsWith("io.jarnetes:"))
+                    .isNotEmpty()
+                    .allMatch(each -> each.endsWith(":test"));
         }
-    }
-
-    /** The version and scope of Jackson's annotations, the only library that we may raise. */
-    private static Optional<List<String>> annotations(List<String> artifacts) {
-        return artifacts.stream()
-                .filter(each -> each.startsWith(ANNOTATIONS))
-                .map(each -> List.of(each.split(":", -1)).subList(3, 5))
-                .findAny();
     }
 
     private static List<String> without(String prefix, List<String> artifacts) {
         return artifacts.stream().filter(each -> !each.startsWith(prefix)).toList();
     }
 
-    /** Each of these brings an older version of a library that we bring too. */
+    /** Each of these brings an older version of a library that Fabric8 or JUnit would bring. */
     private static void theDefaultsWorkBesideOtherLibraries() throws IOException {
         Path project = projects.first();
-        UserProjects.add(project, String.join(" ", TESTCONTAINERS, JETCD, MOCKITO));
+        // Of two versions at the same depth, Maven takes the first.
+        UserProjects.edit(
+                project.resolve("pom.xml"),
+                "<dependencies>",
+                "$0" + UserProjects.dependencies(TESTCONTAINERS));
+        UserProjects.add(project, JETCD + " " + MOCKITO);
         Files.writeString(
                 project.resolve("src/test/java/OwnClientTest.java"),
                 """
@@ -313,62 +284,53 @@ class JavaProjectsTest {
         assertPassed(2, projects.maven(project, "test"));
     }
 
-    private static void theClassesNeedNoOtherArtifactOfOursAndNoNewJunit() throws IOException {
-        Path project = projects.first();
-        UserProjects.edit(
-                project.resolve("pom.xml"),
-                "</scope>",
-                "$0<exclusions><exclusion><groupId>io.jarnetes</groupId>"
-                        + "<artifactId>*</artifactId></exclusion></exclusions>");
-        UserProjects.add(
-                project, FABRIC8 + "6.13.5 " + JUNIT + "5.5.2 " + projects.ours("runtime"));
-        assertPassed(1, projects.maven(project, "test"));
-    }
-
     private static Stream<String> versions() {
         return Seeds.pick(
                 "users' versions",
                 1,
                 Stream.of(
+                        FABRIC8 + "6.13.5 " + JUNIT + "5.5.2",
                         FABRIC8 + "6.13.5 " + JUNIT + "5.9.3",
-                        FABRIC8 + "7.9.0 " + JUNIT + "6.1.3",
-                        NETTY,
-                        VERTX));
+                        FABRIC8 + "7.9.0 " + JUNIT + "6.1.3"));
     }
 
     private static void theLibraryRunsWithTheProjectsVersions(String own) throws IOException {
         Path project = projects.first();
         UserProjects.add(project, own);
+        assertPassesWithTestingCore(project);
+    }
+
+    private static void assertPassesWithTestingCore(Path project) throws IOException {
+        UserProjects.edit(project.resolve("pom.xml"), ">testing<", ">testing-core<");
         assertPassed(1, projects.maven(project, "test"));
     }
 
-    private static Stream<String> conflicts() {
+    /** A project's own library, and the one that it must add for testing-core. */
+    record Conflict(String own, String missing) {}
+
+    private static Stream<Conflict> conflicts() {
         return Seeds.pick(
                 "version conflicts",
                 1,
                 Stream.of(
-                        "io.fabric8:kubernetes-client-api:7.5.2",
-                        "org.junit.platform:junit-platform-launcher:6.1.3",
-                        JACKSON));
+                        new Conflict(FABRIC8 + "7.9.0", JUNIT + "5.14.4"),
+                        new Conflict(
+                                "org.junit.jupiter:junit-jupiter-api:5.10.2", FABRIC8 + "8.0.0"),
+                        new Conflict(
+                                ANNOTATIONS + "2.17.2", FABRIC8 + "6.13.5 " + JUNIT + "5.14.4")));
     }
 
-    private static void aConflictNamesTheBomThatCuresIt(String own) throws IOException {
+    private static void aConflictNamesTheArtifactThatCuresIt(Conflict conflict) throws IOException {
         Path project = projects.first();
-        UserProjects.add(project, own);
-        String output = projects.maven(project, "test").output();
-        var advice =
-                Pattern.compile("the class path mixes (.*): import the BOM (.*) in your build")
-                        .matcher(output);
-        assertThat(advice.find()).as(output).isTrue();
-        assertThat(advice.group(1)).contains(own.substring(own.lastIndexOf(':') + 1));
+        UserProjects.add(project, conflict.own());
+        String version = conflict.own().substring(conflict.own().lastIndexOf(':') + 1);
+        assertThat(projects.maven(project, "test").output())
+                .containsPattern(
+                        "don't fit together: .*"
+                                + Pattern.quote(version)
+                                + ".* must depend on io.jarnetes:testing-core");
 
-        String bom =
-                UserProjects.dependencies(
-                        advice.group(2).replaceAll(" and the BOM|$", ":import:pom"));
-        UserProjects.edit(
-                project.resolve("pom.xml"),
-                "<dependencies>",
-                "<dependencyManagement>$0" + bom + "</dependencies></dependencyManagement>$0");
-        assertPassed(1, projects.maven(project, "test"));
+        UserProjects.add(project, conflict.missing());
+        assertPassesWithTestingCore(project);
     }
 }

@@ -77,7 +77,7 @@ class GoalsTest {
     }
 
     static Stream<String[]> rollouts() throws IOException {
-        return Files.readAllLines(Checkout.path("testing/junit/src/test/testdata/rollouts.txt"))
+        return Files.readAllLines(Checkout.path("testing/core/src/test/testdata/rollouts.txt"))
                 .stream()
                 .filter(line -> !line.startsWith("#"))
                 .map(line -> line.split(" +\\| ", -1));

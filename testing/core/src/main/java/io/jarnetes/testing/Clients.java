@@ -7,14 +7,7 @@ import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.impl.KubernetesClientImpl;
 import io.fabric8.kubernetes.client.utils.HttpClientUtils;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
-import io.fabric8.kubernetes.client.vertx5.TlsWarmup;
-import io.fabric8.kubernetes.client.vertx5.Vertx5HttpClient;
-import io.fabric8.kubernetes.client.vertx5.Vertx5HttpClientFactory;
-import io.vertx.core.Future;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Clients {
 
-    private static final int CLOSE_SECONDS = 5;
     private static final AtomicBoolean LOADED = new AtomicBoolean();
 
     /** Fabric8 prints a long warning each time that it chooses among several HTTP clients. */
@@ -69,25 +61,8 @@ final class Clients {
                 });
     }
 
-    /**
-     * Closes the client's connections, and then the client. Fabric8 would stop its threads without
-     * waiting for the connections, and Netty would then log a stack trace.
-     */
     static void close(KubernetesClient shared) {
-        KubernetesClient client = ((SharedClient) shared).owner();
-        try {
-            if (client.getHttpClient() instanceof Vertx5HttpClient<?> vertx) {
-                Future.join(vertx.getHttpClient().close(), vertx.getWebSocketClient().close())
-                        .toCompletionStage()
-                        .toCompletableFuture()
-                        .get(CLOSE_SECONDS, TimeUnit.SECONDS);
-            }
-        } catch (LinkageError | ExecutionException | TimeoutException e) {
-            // The client's own close is enough, only less quiet.
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        client.close();
+        ((SharedClient) shared).owner().close();
     }
 
     /** Returns a client that only {@link #close} can close. Its own close calls {@code onClose}. */
@@ -101,20 +76,8 @@ final class Clients {
 
     private static synchronized HttpClient.Factory http() {
         if (chosen == null) {
-            chosen = chooseHttp();
+            chosen = HttpClientUtils.getHttpClientFactory();
         }
         return chosen;
-    }
-
-    private static HttpClient.Factory chooseHttp() {
-        HttpClient.Factory http = HttpClientUtils.getHttpClientFactory();
-        try {
-            if (http instanceof Vertx5HttpClientFactory vertx) {
-                vertx.setTlsWarmup(TlsWarmup.OFF);
-            }
-        } catch (LinkageError e) {
-            // The tests use another HTTP client or version, which has no such setting.
-        }
-        return http;
     }
 }

@@ -18,6 +18,7 @@ final class ClusterStart {
     private ClusterStart() {}
 
     static JarnetesCluster start(ClusterSettings settings) {
+        VersionConflict.requireOneFabric8();
         try {
             return launch(settings);
         } catch (RuntimeException | Error e) {

@@ -4,14 +4,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.commons.JUnitException;
+import org.junit.platform.engine.TestEngine;
 import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
 import org.junit.platform.launcher.TestExecutionListener;
 
 /**
- * Warns if JUnit's Jupiter and Platform are from different releases, as in a project that has only
- * the Platform. JUnit then usually fails before it calls any extension. Some mixes work, so none is
- * refused. Also warns of a JUnit that is too old, which may run no test and report success.
+ * Warns if JUnit's Jupiter and Platform are from different releases, as in a project that has its
+ * own JUnit beside ours. JUnit then usually fails before it calls any extension. Some mixes work,
+ * so none is refused. Also warns of a JUnit that is too old, which may run no test and report
+ * success.
  */
 final class JunitVersions {
 
@@ -20,9 +22,10 @@ final class JunitVersions {
         @Override
         public void launcherSessionOpened(LauncherSession session) {
             try {
-                conflict(
-                                Test.class.getPackage().getImplementationVersion(),
-                                JUnitException.class.getPackage().getImplementationVersion())
+                String jupiter = version(Test.class);
+                // Jupiter's API brings the first of these jars, and an engine the second.
+                conflict(jupiter, version(JUnitException.class))
+                        .or(() -> conflict(jupiter, version(TestEngine.class)))
                         .ifPresent(Warnings::print);
             } catch (NoClassDefFoundError e) {
                 // The project uses JarnetesCluster with another engine, and has excluded Jupiter.
@@ -37,8 +40,7 @@ final class JunitVersions {
     public static final class AgeListener implements TestExecutionListener {
         static {
             try {
-                tooOld(Test.class.getPackage().getImplementationVersion())
-                        .ifPresent(Warnings::print);
+                tooOld(version(Test.class)).ifPresent(Warnings::print);
             } catch (NoClassDefFoundError e) {
                 // The project has excluded Jupiter.
             }
@@ -46,6 +48,10 @@ final class JunitVersions {
     }
 
     private JunitVersions() {}
+
+    private static @Nullable String version(Class<?> type) {
+        return type.getPackage().getImplementationVersion();
+    }
 
     static Optional<String> tooOld(@Nullable String jupiter) {
         return Optional.ofNullable(jupiter)
@@ -69,9 +75,7 @@ final class JunitVersions {
             return Optional.empty();
         }
         return Optional.of(
-                VersionConflict.sentence(
-                        "JUnit Jupiter " + jupiter,
-                        "JUnit Platform " + platform,
-                        "org.junit:junit-bom:" + release));
+                VersionConflict.advice(
+                        "JUnit Jupiter " + jupiter + ", JUnit Platform " + platform));
     }
 }
