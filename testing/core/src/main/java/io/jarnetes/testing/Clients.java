@@ -2,14 +2,12 @@ package io.jarnetes.testing;
 
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.Config;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.impl.KubernetesClientImpl;
 import io.fabric8.kubernetes.client.utils.HttpClientUtils;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,8 +41,8 @@ final class Clients {
     }
 
     /** Returns the client, which may be before the server listens. */
-    static KubernetesClient connect(Config config, Consumer<ClientStreams> onClose) {
-        KubernetesClient client = build(config, onClose);
+    static KubernetesClientImpl connect(Config config) {
+        KubernetesClientImpl client = build(config);
         // The client repeats this request until the server listens; its answer doesn't matter.
         inBackground(() -> client.namespaces().withName("default").get());
         return client;
@@ -61,17 +59,20 @@ final class Clients {
                 });
     }
 
-    static void close(KubernetesClient shared) {
-        ((SharedClient) shared).owner().close();
+    static KubernetesClientImpl build(Config config) {
+        return build(config, new KubernetesSerialization());
     }
 
-    /** Returns a client that only {@link #close} can close. Its own close calls {@code onClose}. */
-    static KubernetesClient build(Config config, Consumer<ClientStreams> onClose) {
-        HttpClient http = http().newBuilder(config).build();
-        return new SharedClient(
-                new KubernetesClientImpl(http, config, null, new KubernetesSerialization()),
-                new ClientStreams(),
-                onClose);
+    /**
+     * Returns a client with its own connections, so that it can be closed alone. It shares the
+     * serialization, which is slow to warm up, and knows the kinds that a test has registered.
+     */
+    static KubernetesClientImpl another(KubernetesClientImpl client) {
+        return build(client.getConfiguration(), client.getKubernetesSerialization());
+    }
+
+    private static KubernetesClientImpl build(Config config, KubernetesSerialization json) {
+        return new KubernetesClientImpl(http().newBuilder(config).build(), config, null, json);
     }
 
     private static synchronized HttpClient.Factory http() {

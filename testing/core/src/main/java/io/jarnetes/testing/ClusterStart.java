@@ -54,7 +54,7 @@ final class ClusterStart {
         try {
             server.awaitReady(SILENCE_LIMIT);
             EmulatedVersion.of(settings)
-                    .ifPresent(version -> EmulatedVersion.require(version, cluster.client()));
+                    .ifPresent(version -> EmulatedVersion.require(version, cluster.admin()));
             ServerNotes.record(server, SILENCE_LIMIT);
             Manifests.load(cluster, settings.load(), () -> cluster.save(START), PATIENCE);
             cluster.save(START);

@@ -216,7 +216,7 @@ final class DefaultClient {
     }
 
     private static Target describe(JarnetesCluster cluster) throws IOException {
-        Config admin = cluster.client().getConfiguration();
+        Config admin = cluster.admin().getConfiguration();
         String server = admin.getMasterUrl().replace("http://", "https://");
         String ca = cluster.ca().toString();
         return new Target(

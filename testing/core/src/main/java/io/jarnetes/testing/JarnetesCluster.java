@@ -2,6 +2,7 @@ package io.jarnetes.testing;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.impl.KubernetesClientImpl;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A Kubernetes control plane with controllers and simulated nodes, for tests.
@@ -46,7 +48,7 @@ public final class JarnetesCluster implements AutoCloseable {
     private final ServerRuntime runtime;
     private final ClusterSettings settings;
     private final ServerProcess server;
-    private final KubernetesClient client;
+    private final KubernetesClientImpl admin;
     private final Set<String> testNamespaces = ConcurrentHashMap.newKeySet();
     private final OperatorAccess operators;
     private final Runnable sharedWarning =
@@ -57,6 +59,9 @@ public final class JarnetesCluster implements AutoCloseable {
     private volatile boolean closed;
     private volatile boolean shared;
 
+    /** What {@link #client} returns. Guarded by this. */
+    private @Nullable KubernetesClient client;
+
     JarnetesCluster(
             Path dir, ServerRuntime runtime, ClusterSettings settings, ServerProcess server) {
         this.runtime = runtime;
@@ -65,7 +70,7 @@ public final class JarnetesCluster implements AutoCloseable {
         this.server = server;
         this.operators = new OperatorAccess(dir, this::command);
         this.kubeconfig = dir.resolve("pki/admin.kubeconfig");
-        this.client = Clients.connect(AdminConfig.read(dir.resolve("pki")), this::closeClient);
+        this.admin = Clients.connect(AdminConfig.read(dir.resolve("pki")));
     }
 
     /** Starts one member of etcd, the API server, all controllers and two nodes. */
@@ -95,7 +100,7 @@ public final class JarnetesCluster implements AutoCloseable {
             String command = "decode " + file.getFileName();
             try {
                 return command(command).stream()
-                        .map(line -> client.getKubernetesSerialization().unmarshal(line, Map.class))
+                        .map(line -> admin.getKubernetesSerialization().unmarshal(line, Map.class))
                         .map(Tree::new)
                         .toList();
             } catch (JarnetesException e) {
@@ -131,25 +136,37 @@ public final class JarnetesCluster implements AutoCloseable {
         return dir.resolve("pki/ca.crt");
     }
 
+    /** The library's own client, which no test can close. */
+    KubernetesClient admin() {
+        return admin;
+    }
+
     /**
-     * A client with the administrator's rights, for all threads. It works until the cluster ends:
-     * closing it only ends its informers, watches and other streams, and only warns if test classes
-     * share the cluster. It uses a token and plain HTTP on loopback; for TLS, make a client from
-     * {@link #kubeconfig}.
+     * A client with the administrator's rights, for all threads. It ends with the cluster. If you
+     * close it earlier, the next call returns a new one; if test classes share the cluster, closing
+     * only warns. It uses a token and plain HTTP on loopback; for TLS, make a client from {@link
+     * #kubeconfig}.
      */
-    public KubernetesClient client() {
+    public synchronized KubernetesClient client() {
+        if (closed) {
+            // This one is closed too, and a new one would leak.
+            return admin;
+        }
+        if (client == null || client.getHttpClient().isClosed()) {
+            client = shared ? new SharedClient(admin, sharedWarning) : Clients.another(admin);
+        }
         return client;
     }
 
     /**
      * A client with the user, groups and default namespace that a Pod of this ServiceAccount has.
-     * It stays valid as long as the cluster runs, and closing it has no effect. All RBAC rules so
-     * far apply when this returns.
+     * It stays valid as long as the cluster runs, and closing it has no effect, even on its
+     * watches. All RBAC rules so far apply when this returns.
      *
      * @throws JarnetesException if there is no such ServiceAccount
      */
     public KubernetesClient clientFor(String namespace, String serviceAccount) {
-        return operators.clientFor(client.getConfiguration(), namespace, serviceAccount);
+        return operators.clientFor(admin.getConfiguration(), namespace, serviceAccount);
     }
 
     /**
@@ -281,7 +298,7 @@ public final class JarnetesCluster implements AutoCloseable {
 
     /** Waits until an object is ready, with another time limit. */
     public <T extends HasMetadata> T awaitReady(T item, Duration limit) {
-        return Waiting.awaitReady(client, controllers(), item, limit);
+        return Waiting.awaitReady(admin, controllers(), item, limit);
     }
 
     /**
@@ -299,7 +316,7 @@ public final class JarnetesCluster implements AutoCloseable {
     public <T extends HasMetadata> T awaitReady(
             T item, Predicate<? super T> ready, Duration limit) {
         Objects.requireNonNull(ready, "the predicate is null");
-        return Waiting.awaitReady(client, controllers(), item, ready, limit);
+        return Waiting.awaitReady(admin, controllers(), item, ready, limit);
     }
 
     /**
@@ -315,7 +332,7 @@ public final class JarnetesCluster implements AutoCloseable {
 
     /** Waits until an object is gone, with another time limit. */
     public void awaitDeleted(HasMetadata item, Duration limit) {
-        Waiting.awaitDeleted(client, controllers(), item, limit);
+        Waiting.awaitDeleted(admin, controllers(), item, limit);
     }
 
     /**
@@ -338,14 +355,6 @@ public final class JarnetesCluster implements AutoCloseable {
             sharedWarning.run();
         } else {
             dispose();
-        }
-    }
-
-    private void closeClient(ClientStreams streams) {
-        if (shared) {
-            sharedWarning.run();
-        } else if (!closed) {
-            streams.end();
         }
     }
 
@@ -376,7 +385,10 @@ public final class JarnetesCluster implements AutoCloseable {
         }
         closed = true;
         operators.close();
-        Clients.close(client);
+        if (client != null && !shared) {
+            client.close();
+        }
+        admin.close();
         server.close();
     }
 

@@ -44,8 +44,8 @@ final class Manifests {
         // Fabric8 would repeat a request for a long time if its webhook fails.
         KubernetesClient client =
                 ManifestOrder.hasUnreachableWebhook(all)
-                        ? ClusterObjects.withoutRetries(cluster.client(), (int) limit.toMillis())
-                        : cluster.client();
+                        ? ClusterObjects.withoutRetries(cluster.admin(), (int) limit.toMillis())
+                        : cluster.admin();
         String previous = "";
         for (Manifest manifest : all) {
             // A Pod needs its namespace's ServiceAccount, a webhook may match its own Pods, and the

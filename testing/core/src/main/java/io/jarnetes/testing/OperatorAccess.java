@@ -2,6 +2,7 @@ package io.jarnetes.testing;
 
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.impl.KubernetesClientImpl;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -14,12 +15,8 @@ final class OperatorAccess {
 
     private final Path dir;
     private final Function<String, List<String>> command;
-    private final Map<String, KubernetesClient> clients = new HashMap<>();
+    private final Map<String, KubernetesClientImpl> clients = new HashMap<>();
     private final Map<String, WebhookRedirect> redirects = new HashMap<>();
-    private final Runnable closeWarning =
-            Warnings.once(
-                    "close() does nothing on a client from clientFor, so its watches and informers go"
-                            + " on. Stop them yourself, or build a client from its getConfiguration().");
 
     /**
      * @param command sends a line to the control plane, and returns its result
@@ -33,24 +30,20 @@ final class OperatorAccess {
         String key = checked(namespace, "namespace") + "/" + checked(account, "ServiceAccount");
         // Each call asks, because the command also checks the account and waits for new RBAC rules.
         String token = command.apply("token " + key).get(0);
-        return clients.computeIfAbsent(key, absent -> connect(admin, namespace, token));
+        // All callers share the connections. Every operator closes its client, so that is no
+        // mistake.
+        return new SharedClient(
+                clients.computeIfAbsent(key, absent -> connect(admin, namespace, token)), () -> {});
     }
 
-    private KubernetesClient connect(Config admin, String namespace, String token) {
+    private KubernetesClientImpl connect(Config admin, String namespace, String token) {
         Config config =
                 AdminConfig.unencrypted()
                         .withMasterUrl(admin.getMasterUrl())
                         .withNamespace(namespace)
                         .withOauthToken(token)
                         .build();
-        return Clients.build(config, this::closeClient);
-    }
-
-    /** All callers for one account share its client. */
-    private void closeClient(ClientStreams streams) {
-        if (streams.isWatching()) {
-            closeWarning.run();
-        }
+        return Clients.build(config);
     }
 
     synchronized WebhookRedirect redirect(String namespace, String service, int port) {
@@ -79,7 +72,7 @@ final class OperatorAccess {
     }
 
     synchronized void close() {
-        clients.values().forEach(Clients::close);
+        clients.values().forEach(KubernetesClientImpl::close);
         clients.clear();
         redirects.clear();
     }

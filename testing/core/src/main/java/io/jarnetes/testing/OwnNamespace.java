@@ -47,7 +47,7 @@ record OwnNamespace(JarnetesCluster cluster, String name)
         cluster.testNamespaces().add(name);
         Namespace namespace = new Namespace();
         namespace.setMetadata(metadata(name));
-        cluster.client().resource(namespace).create();
+        cluster.admin().resource(namespace).create();
         if (!cluster.apiOnly()) {
             awaitAccount(cluster, name);
         }
@@ -76,7 +76,7 @@ record OwnNamespace(JarnetesCluster cluster, String name)
     }
 
     private static boolean hasAccount(JarnetesCluster cluster, String namespace) {
-        return cluster.client().raw("/api/v1/namespaces/" + namespace + "/serviceaccounts/default")
+        return cluster.admin().raw("/api/v1/namespaces/" + namespace + "/serviceaccounts/default")
                 != null;
     }
 
@@ -108,7 +108,7 @@ record OwnNamespace(JarnetesCluster cluster, String name)
             return;
         }
         try {
-            cluster.client().namespaces().withName(name).delete();
+            cluster.admin().namespaces().withName(name).delete();
         } catch (KubernetesClientException e) {
             // It is gone already after a reset.
         }

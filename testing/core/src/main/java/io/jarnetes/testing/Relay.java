@@ -134,8 +134,8 @@ final class Relay {
 
     private void forward(Socket client, InputStream requests, JarnetesCluster cluster)
             throws IOException, InterruptedException, TimeoutException {
-        URL url = cluster.client().getMasterUrl();
-        TokenSwap swap = new TokenSwap(TOKEN, cluster.client().getConfiguration().getOauthToken());
+        URL url = cluster.admin().getMasterUrl();
+        TokenSwap swap = new TokenSwap(TOKEN, cluster.admin().getConfiguration().getOauthToken());
         try (Socket server = new Socket(Proxy.NO_PROXY)) {
             server.connect(new InetSocketAddress(url.getHost(), url.getPort()));
             server.setTcpNoDelay(true);

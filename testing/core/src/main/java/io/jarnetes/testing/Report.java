@@ -46,7 +46,7 @@ final class Report {
                 out -> {
                     ReportScope.Activity activity = scope.activity(cluster::notesSince);
                     ClusterObjects objects =
-                            new ClusterObjects(cluster.client(), cluster.controllers(), "");
+                            new ClusterObjects(cluster.admin(), cluster.controllers(), "");
                     Report report = new Report(new SecretValues(objects.secrets()), out);
                     Predicate<Tree> mine = object -> scope.has(object, activity.revisions());
                     report.notes("Denied requests", "DENIED", activity.notes());

@@ -8,8 +8,6 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 
 /**
  * A view of a client that its users can't close. Operators close the client that they are given,
@@ -22,31 +20,21 @@ final class SharedClient extends KubernetesClientImpl {
                     HttpClient.class,
                     HttpClient.DerivedClientBuilder.class,
                     WebSocket.Builder.class);
-    private static final Set<String> STREAMING = Set.of("buildAsync", "consumeBytes", "sendAsync");
 
     private final KubernetesClientImpl owner;
-    private final ClientStreams streams;
 
-    SharedClient(
-            KubernetesClientImpl owner, ClientStreams streams, Consumer<ClientStreams> onClose) {
+    SharedClient(KubernetesClientImpl owner, Runnable onClose) {
         super(
-                (HttpClient) unclosable(owner.getHttpClient(), HttpClient.class, streams, onClose),
+                (HttpClient) unclosable(owner.getHttpClient(), HttpClient.class, onClose),
                 owner.getConfiguration(),
                 owner::getExecutor,
                 owner.getKubernetesSerialization());
         this.owner = owner;
-        this.streams = streams;
     }
 
     private SharedClient(SharedClient original, KubernetesClientImpl owner) {
         super(original);
         this.owner = owner;
-        this.streams = original.streams;
-    }
-
-    /** The client that has the connections, threads and informers, and can be closed. */
-    KubernetesClientImpl owner() {
-        return owner;
     }
 
     /** Fabric8 derives clients with this, such as those of {@code inNamespace}. */
@@ -58,13 +46,11 @@ final class SharedClient extends KubernetesClientImpl {
     @Override
     public void addToCloseable(AutoCloseable informer) {
         owner.addToCloseable(informer);
-        streams.informers().add(informer);
     }
 
     @Override
     public void removeFromCloseable(AutoCloseable informer) {
         owner.removeFromCloseable(informer);
-        streams.informers().remove(informer);
     }
 
     @Override
@@ -75,14 +61,13 @@ final class SharedClient extends KubernetesClientImpl {
 
     /**
      * Protects the HTTP client and those derived from it, which adapters such as OpenShift's close
-     * directly, and notes their streams. A proxy fits these interfaces in every version of Fabric8.
+     * directly. A proxy fits these interfaces in every version of Fabric8.
      */
-    private static Object unclosable(
-            Object target, Class<?> type, ClientStreams streams, Consumer<ClientStreams> onClose) {
+    private static Object unclosable(Object target, Class<?> type, Runnable onClose) {
         InvocationHandler handler =
                 (proxy, method, arguments) -> {
                     if (method.getName().equals("close")) {
-                        onClose.accept(streams);
+                        onClose.run();
                         return null;
                     }
                     if (method.getName().equals("equals")) {
@@ -90,17 +75,13 @@ final class SharedClient extends KubernetesClientImpl {
                     }
                     try {
                         Object result = method.invoke(target, arguments);
-                        if (STREAMING.contains(method.getName())) {
-                            streams.opened(
-                                    arguments[arguments.length - 1], (CompletableFuture<?>) result);
-                        }
                         // A builder's inherited methods declare a wider type than they return.
                         if (target.equals(result)) {
                             return proxy;
                         }
                         Class<?> returned = method.getReturnType();
                         return DERIVED.contains(returned)
-                                ? unclosable(result, returned, streams, onClose)
+                                ? unclosable(result, returned, onClose)
                                 : result;
                     } catch (InvocationTargetException e) {
                         throw Objects.requireNonNull(e.getCause());

@@ -76,14 +76,13 @@ class OperatorToolsTest {
                         new ConfigBuilder(cluster.client().getConfiguration())
                                 .withRequestRetryBackoffLimit(0)
                                 .withRequestTimeout(60_000)
-                                .build(),
-                        ClientStreams::end);
+                                .build());
     }
 
     @AfterAll
     static void stop() {
         if (cluster != null) {
-            Clients.close(admin);
+            admin.close();
             cluster.close();
         }
     }
@@ -106,11 +105,8 @@ class OperatorToolsTest {
     }
 
     private static UserInfo user(Config config) {
-        KubernetesClient client = Clients.build(config, ClientStreams::end);
-        try {
+        try (KubernetesClient client = Clients.build(config)) {
             return user(client);
-        } finally {
-            Clients.close(client);
         }
     }
 

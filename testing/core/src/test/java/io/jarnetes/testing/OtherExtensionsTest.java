@@ -208,7 +208,7 @@ class OtherExtensionsTest {
             SharedIndexInformer<Node> nodes = client.nodes().inform();
             client.close();
             assertThat(nodes.isRunning()).isFalse();
-            assertThat(client.namespaces().withName(namespace).get()).isNotNull();
+            assertThat(cluster.client().namespaces().withName(namespace).get()).isNotNull();
 
             cluster.close();
             assertThat(cluster.ca()).doesNotExist();
