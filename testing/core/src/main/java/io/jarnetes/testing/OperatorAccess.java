@@ -30,8 +30,7 @@ final class OperatorAccess {
         String key = checked(namespace, "namespace") + "/" + checked(account, "ServiceAccount");
         // Each call asks, because the command also checks the account and waits for new RBAC rules.
         String token = command.apply("token " + key).get(0);
-        // All callers share the connections. Every operator closes its client, so that is no
-        // mistake.
+        // All callers share one client. Operators always close theirs, so that gets no warning.
         return new SharedClient(
                 clients.computeIfAbsent(key, absent -> connect(admin, namespace, token)), () -> {});
     }

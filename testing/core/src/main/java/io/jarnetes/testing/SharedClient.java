@@ -1,7 +1,6 @@
 package io.jarnetes.testing;
 
 import io.fabric8.kubernetes.client.http.HttpClient;
-import io.fabric8.kubernetes.client.http.WebSocket;
 import io.fabric8.kubernetes.client.impl.KubernetesClientImpl;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -16,10 +15,7 @@ import java.util.Set;
 final class SharedClient extends KubernetesClientImpl {
 
     private static final Set<Class<?>> DERIVED =
-            Set.of(
-                    HttpClient.class,
-                    HttpClient.DerivedClientBuilder.class,
-                    WebSocket.Builder.class);
+            Set.of(HttpClient.class, HttpClient.DerivedClientBuilder.class);
 
     private final KubernetesClientImpl owner;
 
