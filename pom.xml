@@ -265,6 +265,7 @@
     <fabric8.version>8.0.0</fabric8.version>
     <grpc.version>1.86.0</grpc.version>
     <guava.version>33.8.0-jre</guava.version>
+    <httpcore.version>5.4.4</httpcore.version>
     <jackson.version>3.3.1</jackson.version>
     <!-- Users of io.jarnetes:testing get this version, so a newer one could replace theirs. -->
     <jspecify.version>1.0.0</jspecify.version>
@@ -594,8 +595,13 @@
       </dependency>
       <dependency>
         <groupId>org.apache.httpcomponents.core5</groupId>
+        <artifactId>httpcore5</artifactId>
+        <version>${httpcore.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.core5</groupId>
         <artifactId>httpcore5-h2</artifactId>
-        <version>5.4.4</version>
+        <version>${httpcore.version}</version>
       </dependency>
       <dependency>
         <groupId>org.snakeyaml</groupId>

@@ -138,7 +138,7 @@ class KubeConfigClientTest {
         assertThat(
                         through(
                                 "http",
-                                "CONNECT 127.0.0.1:1 HTTP/1.1\r\nHost: 127.0.0.1:1\r\nProxy-Authorization: Basic dTpw\r\n\r\n",
+                                "CONNECT 127.0.0.1:1 HTTP/1.1\r\nhost: 127.0.0.1:1\r\nproxy-authorization: Basic dTpw\r\n\r\n",
                                 "HTTP/1.0 200 OK\r\nVia: p\r\n\r\n"))
                 .startsWith("/x[")
                 .doesNotContain("dTpw");
@@ -161,7 +161,7 @@ class KubeConfigClientTest {
     @Test
     void aRefusalOfTheProxyIsReported() {
         assertThatThrownBy(() -> through("socks5", "\5\2\0\2", "\5\377"))
-                .hasMessageContaining("the proxy refused the login");
+                .hasMessageContainingAll("proxyconnect tcp: socks5", "UNACCEPTED");
     }
 
     /**

@@ -5,7 +5,10 @@ import java.io.File;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -97,6 +100,21 @@ public final class Urls {
     public static String authority(URI url) {
         String authority = url.getRawAuthority() == null ? "" : url.getRawAuthority();
         return authority.substring(authority.lastIndexOf('@') + 1);
+    }
+
+    /** The user and the password, decoded; empty if the URL names no user. */
+    public static List<String> login(URI url) {
+        String authority = url.getRawAuthority() == null ? "" : url.getRawAuthority();
+        int at = authority.lastIndexOf('@');
+        if (at < 0) {
+            return List.of();
+        }
+        String[] parts = authority.substring(0, at).split(":", 2);
+        return List.of(unescape(parts[0]), parts.length == 2 ? unescape(parts[1]) : "");
+    }
+
+    private static String unescape(String text) {
+        return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
     }
 
     /**

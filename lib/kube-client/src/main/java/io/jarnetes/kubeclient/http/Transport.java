@@ -4,7 +4,6 @@ import io.jarnetes.base.tls.Tls;
 import io.jarnetes.net.HeaderRules;
 import io.jarnetes.net.Urls;
 import io.jarnetes.net.dial.ChannelDialer;
-import io.jarnetes.net.dial.ProxyHandshake;
 import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -213,15 +212,11 @@ public final class Transport implements AutoCloseable {
         if (dialling != null || dialled != null || closed) {
             return;
         }
-        dialling =
-                proxy == null
-                        ? dialer.dial(host, port, this::initialize)
-                        : dialer.dial(
-                                Urls.host(proxy), ProxyHandshake.port(proxy), this::initialize);
+        dialling = dialer.dial(proxy, host, port, this::initialize);
         dialling.whenComplete((channel, failure) -> {
             if (failure != null) {
                 dialling = null;
-                refuse(proxy == null ? failure : ProxyHandshake.unreachable(failure));
+                refuse(failure);
             }
         });
     }
@@ -245,21 +240,6 @@ public final class Transport implements AutoCloseable {
         dialling = null;
         dialled = channel;
         channel.pipeline().addLast(new Lost());
-        if (proxy == null) {
-            greetServer(channel);
-            return;
-        }
-        ProxyHandshake handshake = new ProxyHandshake(proxy, host, port);
-        channel.pipeline()
-                .addLast(
-                        new ProxyTunnel(
-                                handshake,
-                                dialer.limit(),
-                                () -> greetServer(channel),
-                                why -> refuse(channel, why)));
-    }
-
-    private void greetServer(Channel channel) {
         SslContext context = newest;
         if (context == null) {
             http1(channel);

@@ -1,11 +1,21 @@
 package io.jarnetes.net.client;
 
 import io.jarnetes.base.tls.TlsFailures;
+import io.jarnetes.net.HeaderRules;
 import io.jarnetes.text.GoQuote;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;
 import java.util.Locale;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.HttpResponse;
+import org.apache.hc.core5.http.MalformedChunkCodingException;
+import org.apache.hc.core5.http.ParseException;
+import org.apache.hc.core5.http.message.BasicHeader;
+import org.apache.hc.core5.http.message.LazyLaxLineParser;
+import org.apache.hc.core5.http.message.StatusLine;
+import org.apache.hc.core5.util.CharArrayBuffer;
 
 /** Failures of calls to other servers, in the words of Go's client. */
 final class CallErrors {
@@ -42,6 +52,52 @@ final class CallErrors {
             return ended("EOF", cause);
         }
         return cause;
+    }
+
+    static IOException inBody(IOException cause) {
+        return cause instanceof MalformedChunkCodingException
+                ? new IOException("malformed chunked encoding", cause)
+                : cause;
+    }
+
+    /** Why HttpCore can't tell where a body ends. */
+    static IOException framing(HttpResponse head, HttpException cause) {
+        Header coding = head.getFirstHeader("Transfer-Encoding");
+        Header[] lengths = head.getHeaders("Content-Length");
+        if (coding != null) {
+            return new IOException(
+                    "unsupported transfer encoding: " + GoQuote.of(coding.getValue()), cause);
+        }
+        return new IOException(
+                lengths.length > 1
+                        ? "http: message cannot contain multiple Content-Length headers"
+                        : "bad Content-Length " + GoQuote.of(lengths[0].getValue()),
+                cause);
+    }
+
+    /** HttpCore's parser of lines. It also refuses the headers that Go does. */
+    static final class Lines extends LazyLaxLineParser {
+        @Override
+        public StatusLine parseStatusLine(CharArrayBuffer line) throws ParseException {
+            try {
+                return super.parseStatusLine(line);
+            } catch (ParseException | IllegalArgumentException _) {
+                throw new ParseException(
+                        "net/http: HTTP/1.x transport connection broken: malformed HTTP response "
+                                + GoQuote.of(line.toString()));
+            }
+        }
+
+        @Override
+        public Header parseHeader(CharArrayBuffer line) throws ParseException {
+            String name = line.substring(0, Math.max(line.indexOf(':'), 0));
+            // Go tolerates blanks in a name.
+            if (!HeaderRules.isToken(name.replace(" ", ""))
+                    || !HeaderRules.isValue(line.toString())) {
+                throw new ParseException("malformed MIME header line: " + line);
+            }
+            return name.contains(" ") ? new BasicHeader(name, "") : super.parseHeader(line);
+        }
     }
 
     private static IOException ended(String text, IOException cause) {

@@ -3,7 +3,7 @@ package io.jarnetes.net.client;
 import io.jarnetes.base.tls.SocketTls;
 import io.jarnetes.net.Urls;
 import io.jarnetes.net.dial.DialRules;
-import io.jarnetes.net.dial.ProxyHandshake;
+import io.jarnetes.net.dial.Proxies;
 import io.jarnetes.net.dial.SocketDialer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,13 +12,14 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,16 +27,36 @@ import org.jspecify.annotations.Nullable;
  *
  * @param source of the TLS settings
  * @param name the name that the server's certificate must have
- * @param tunnel makes a handshake if the route leads to a proxy; otherwise null
+ * @param proxied null unless the route leads to a proxy
  */
 record Connector(
         RemoteServer.Route route,
         RemoteServer.TlsSource source,
         String name,
-        @Nullable Supplier<ProxyHandshake> tunnel)
+        @Nullable Proxied proxied)
         implements RemoteServer.Opener {
     /** For calls without a time limit, as in Go's default transport. */
     private static final Duration DIAL_LIMIT = Duration.ofSeconds(30);
+
+    /** A proxy, and the server behind it. */
+    record Proxied(URI proxy, URI server) {
+        /** As in Go, an HTTP proxy gets plain requests themselves, and forwards them. */
+        boolean tunnels() {
+            return Urls.isHttps(server) || Proxies.isSocks(proxy);
+        }
+    }
+
+    @Override
+    public RemoteRequest address(RemoteRequest request) {
+        if (proxied == null || proxied.tunnels()) {
+            return request;
+        }
+        List<Map.Entry<String, String>> headers = new ArrayList<>(request.headers());
+        headers.addAll(Proxies.headers(proxied.proxy));
+        String url = "http://" + Urls.authority(proxied.server) + request.target();
+        return new RemoteRequest(
+                request.method(), url, headers, request.body(), request.repeatable());
+    }
 
     @Override
     public @Nullable SocketTls tls() throws IOException {
@@ -48,8 +69,8 @@ record Connector(
         Socket socket = dial(way, limit);
         try {
             limit.guard(socket);
-            if (tunnel != null) {
-                passProxy(socket, tunnel.get());
+            if (proxied != null && proxied.tunnels()) {
+                passProxy(socket, proxied);
             }
             Socket passed = passGateway(socket, way);
             Socket spoken = secure(passed, tls);
@@ -104,7 +125,7 @@ record Connector(
         try {
             return find(route::way, limit);
         } catch (IOException e) {
-            throw tunnel == null ? e : ProxyHandshake.unreachable(e);
+            throw proxied == null ? e : Proxies.failure(e);
         }
     }
 
@@ -117,7 +138,7 @@ record Connector(
                             : find(() -> DialRules.lookUp(gateway.host(), gateway.port()), limit);
             return SocketDialer.buffered(addresses, limit.left(DIAL_LIMIT));
         } catch (IOException e) {
-            throw tunnel == null && gateway == null ? e : ProxyHandshake.unreachable(e);
+            throw proxied == null && gateway == null ? e : Proxies.failure(e);
         }
     }
 
@@ -130,9 +151,7 @@ record Connector(
         URI url = URI.create("https://" + Urls.hostPort(gateway.host(), gateway.port()));
         try {
             Socket secured = gateway.tls().connect(socket, gateway.host(), gateway.port());
-            passProxy(
-                    secured,
-                    new ProxyHandshake(url, far.getAddress().getHostAddress(), far.getPort()));
+            Proxies.pass(secured, url, far.getAddress().getHostAddress(), far.getPort());
             return secured;
         } catch (IOException e) {
             throw new IOException(
@@ -146,10 +165,11 @@ record Connector(
         }
     }
 
-    private static void passProxy(Socket socket, ProxyHandshake handshake) throws IOException {
-        socket.getOutputStream().write(handshake.greeting());
-        while (!handshake.isDone()) {
-            socket.getOutputStream().write(handshake.receive(socket.getInputStream().read()));
+    private static void passProxy(Socket socket, Proxied to) throws IOException {
+        try {
+            Proxies.pass(socket, to.proxy, Urls.host(to.server), Urls.portOrDefault(to.server));
+        } catch (IOException e) {
+            throw Proxies.failure(e);
         }
     }
 

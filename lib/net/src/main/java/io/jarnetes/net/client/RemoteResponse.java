@@ -1,5 +1,6 @@
 package io.jarnetes.net.client;
 
+import io.jarnetes.net.HeaderRules;
 import java.io.ByteArrayInputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -8,52 +9,87 @@ import java.io.OutputStream;
 import java.io.SequenceInputStream;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.HttpRequest;
+import org.apache.hc.core5.http.HttpResponse;
+import org.apache.hc.core5.http.impl.DefaultConnectionReuseStrategy;
+import org.apache.hc.core5.http.impl.DefaultContentLengthStrategy;
+import org.apache.hc.core5.http.message.MessageSupport;
+import org.apache.hc.core5.pool.PoolEntry;
 
 /** A response, whose body is read as it arrives. Used by one thread. */
 public final class RemoteResponse implements AutoCloseable {
     private static final int MAX_DISCARDED_BYTES = 2048;
 
-    private final RemoteServer server;
+    private final Connections pool;
+    private final PoolEntry<String, KeptConnection> entry;
     private final KeptConnection connection;
     private final TimeLimit limit;
-    private final ResponseReader.Head head;
-    private final ResponseReader.Body body;
+    private final int status;
+    private final List<Map.Entry<String, String>> headers;
+    private final KeptConnection.Body body;
+    private final boolean keepsAlive;
     private boolean closed;
 
+    /** Waits for the head of the response to a request that has been sent. */
     RemoteResponse(
-            RemoteServer server,
-            KeptConnection connection,
+            Connections pool,
+            PoolEntry<String, KeptConnection> entry,
             TimeLimit limit,
-            String method,
-            ResponseReader.Head head)
-            throws IOException {
-        this.server = server;
-        this.connection = connection;
+            HttpRequest request)
+            throws IOException, HttpException {
+        this.pool = pool;
+        this.entry = entry;
+        this.connection = entry.getConnection();
         this.limit = limit;
-        this.head = head;
-        this.body =
-                ResponseReader.hasBody(method, head.status())
-                        ? connection.reader().body(head)
-                        : connection.reader().empty();
-        if (head.status() == 101) {
+        HttpResponse head = connection.head();
+        this.status = head.getCode();
+        // A header with a blank in its name is neither looked for nor forwarded.
+        this.headers =
+                Stream.of(head.getHeaders())
+                        .filter(each -> !each.getName().contains(" "))
+                        .map(each -> Map.entry(each.getName(), each.getValue()))
+                        .toList();
+        boolean hasBody = MessageSupport.canResponseHaveBody(request.getMethod(), head);
+        this.body = connection.body(hasBody ? length(head) : 0);
+        this.keepsAlive =
+                status != 101
+                        && DefaultConnectionReuseStrategy.INSTANCE.keepAlive(request, head, null);
+        if (status == 101) {
             // The last bytes of a client that has left must still be delivered.
             limit.ignoreCancel();
         }
     }
 
+    private long length(HttpResponse head) throws IOException {
+        // Unlike HttpCore, Go accepts a length that is repeated.
+        List<String> lengths = HeaderRules.all(headers, "Content-Length");
+        if (lengths.size() > 1 && Set.copyOf(lengths).size() == 1) {
+            head.removeHeaders("Content-Length");
+            head.addHeader("Content-Length", lengths.getFirst());
+        }
+        try {
+            return DefaultContentLengthStrategy.INSTANCE.determineLength(head);
+        } catch (HttpException e) {
+            throw CallErrors.framing(head, e);
+        }
+    }
+
     public int status() {
-        return head.status();
+        return status;
     }
 
     /** In the order in which they came. */
     public List<Map.Entry<String, String>> headers() {
-        return head.headers();
+        return headers;
     }
 
     /** The first header with this name; empty if there is none. */
     public String header(String name) {
-        return head.first(name);
+        return HeaderRules.first(headers, name);
     }
 
     public InputStream body() {
@@ -103,7 +139,7 @@ public final class RemoteResponse implements AutoCloseable {
 
     /** Whether the server may have sent this before it saw the request, to end the connection. */
     boolean endsIdleConnection() {
-        return head.status() == 408 && !head.keepsAlive();
+        return status == 408 && !keepsAlive;
     }
 
     /** After a switch of protocols: the data from the other server. */
@@ -137,10 +173,6 @@ public final class RemoteResponse implements AutoCloseable {
         }
         closed = true;
         limit.close();
-        if (body.finished() && head.keepsAlive() && head.status() != 101 && !limit.over()) {
-            server.keep(connection);
-        } else {
-            connection.close();
-        }
+        pool.release(entry, body.finished() && keepsAlive && !limit.over());
     }
 }

@@ -4,7 +4,7 @@ import io.jarnetes.base.tls.SocketTls;
 import io.jarnetes.net.HeaderRules;
 import io.jarnetes.net.Urls;
 import io.jarnetes.net.dial.DialRules;
-import io.jarnetes.net.dial.ProxyHandshake;
+import io.jarnetes.net.dial.Proxies;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
@@ -14,13 +14,11 @@ import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.net.URI;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
+import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.pool.PoolEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,13 +27,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RemoteServer implements AutoCloseable {
 
-    private static final int MAX_IDLE = 25;
-    private static final long MAX_IDLE_NANOS = TimeUnit.SECONDS.toNanos(90);
-
     private final String authority;
     private final Opener opener;
-    private final Deque<KeptConnection> idle = new ArrayDeque<>();
-    private boolean closed;
+    private final Connections pool = new Connections();
 
     /** Finds the addresses to try; called for each new connection. */
     @FunctionalInterface
@@ -89,6 +83,11 @@ public final class RemoteServer implements AutoCloseable {
         default @Nullable SocketTls tls() throws IOException {
             return null;
         }
+
+        /** The request as it is sent over these connections. */
+        default RemoteRequest address(RemoteRequest request) {
+            return request;
+        }
     }
 
     /**
@@ -113,12 +112,22 @@ public final class RemoteServer implements AutoCloseable {
         return new RemoteServer(authority, (call, _) -> connector.openWithin(time, call, tls));
     }
 
-    /** The server of a URL, which is reached through a tunnel of a proxy. */
-    public static RemoteServer behind(URI proxy, URI url, String name, TlsSource tls) {
-        Route route = to(Urls.host(proxy), ProxyHandshake.port(proxy));
-        Supplier<ProxyHandshake> tunnel =
-                () -> new ProxyHandshake(proxy, Urls.host(url), Urls.portOrDefault(url));
-        return new RemoteServer(Urls.authority(url), new Connector(route, tls, name, tunnel));
+    /**
+     * The server of a URL, which may be behind a proxy.
+     *
+     * @param proxy null to take the direct route
+     */
+    public static RemoteServer via(
+            @Nullable URI proxy, URI url, String name, Route direct, TlsSource tls) {
+        return new RemoteServer(
+                Urls.authority(url),
+                proxy == null
+                        ? new Connector(direct, tls, name, null)
+                        : new Connector(
+                                () -> Proxies.lookUp(proxy),
+                                tls,
+                                name,
+                                new Connector.Proxied(proxy, url)));
     }
 
     RemoteServer(String authority, Opener opener) {
@@ -176,7 +185,7 @@ public final class RemoteServer implements AutoCloseable {
         onGone.accept(limit::cancel);
         boolean answered = false;
         try {
-            RemoteResponse answer = send(request, limit);
+            RemoteResponse answer = send(opener.address(request), limit);
             answered = true;
             return answer;
         } catch (IOException e) {
@@ -190,14 +199,14 @@ public final class RemoteServer implements AutoCloseable {
 
     private RemoteResponse send(RemoteRequest request, TimeLimit limit) throws IOException {
         SocketTls tls = opener.tls();
-        KeptConnection kept = request.repeatable() ? takeIdle(tls) : null;
+        PoolEntry<String, KeptConnection> kept = request.repeatable() ? pool.idle(tls) : null;
         if (kept != null) {
             try {
                 RemoteResponse answer = exchange(kept, request, limit);
                 if (!answer.endsIdleConnection()) {
                     return answer;
                 }
-                kept.close();
+                pool.release(kept, false);
             } catch (EOFException | SocketException | SSLException e) {
                 // The server closed the idle connection, so try a new one.
                 if (limit.over()) {
@@ -207,55 +216,35 @@ public final class RemoteServer implements AutoCloseable {
         }
         KeptConnection fresh = opener.open(limit, tls);
         try {
-            return exchange(fresh, request, limit);
+            return exchange(pool.add(fresh), request, limit);
         } catch (IOException e) {
             throw CallErrors.afterConnecting(e);
         }
     }
 
     private RemoteResponse exchange(
-            KeptConnection connection, RemoteRequest request, TimeLimit limit) throws IOException {
+            PoolEntry<String, KeptConnection> entry, RemoteRequest request, TimeLimit limit)
+            throws IOException {
         boolean answered = false;
         try {
+            KeptConnection connection = entry.getConnection();
             limit.guard(connection);
-            connection.write(request, authority);
-            ResponseReader.Head head = connection.reader().head();
             RemoteResponse answer =
-                    new RemoteResponse(this, connection, limit, request.method(), head);
+                    new RemoteResponse(pool, entry, limit, connection.write(request, authority));
             answered = true;
             return answer;
+        } catch (HttpException e) {
+            throw new IOException(e.getMessage(), e);
         } finally {
             if (!answered) {
-                connection.close();
+                pool.release(entry, false);
             }
         }
-    }
-
-    private synchronized @Nullable KeptConnection takeIdle(@Nullable SocketTls tls) {
-        for (KeptConnection next = idle.pollLast(); next != null; next = idle.pollLast()) {
-            if (next.idleNanos() < MAX_IDLE_NANOS && next.uses(tls) && next.isQuiet()) {
-                return next;
-            }
-            next.close();
-        }
-        return null;
-    }
-
-    /** Keeps a connection that is free again. */
-    synchronized void keep(KeptConnection connection) {
-        if (closed || idle.size() >= MAX_IDLE) {
-            connection.close();
-            return;
-        }
-        connection.idle();
-        idle.addLast(connection);
     }
 
     /** Closes the idle connections; running calls close theirs when they end. */
     @Override
-    public synchronized void close() {
-        closed = true;
-        idle.forEach(KeptConnection::close);
-        idle.clear();
+    public void close() {
+        pool.close();
     }
 }

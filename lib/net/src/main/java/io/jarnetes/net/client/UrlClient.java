@@ -25,7 +25,6 @@ public final class UrlClient implements AutoCloseable {
     private static final int SEE_OTHER = 303;
 
     private final Function<Hop, RemoteServer> newServer;
-    private final boolean proxied;
     private final SequencedMap<Key, RemoteServer> servers = new LinkedHashMap<>();
     private boolean closed;
 
@@ -43,31 +42,35 @@ public final class UrlClient implements AutoCloseable {
      * @param authorities which sign the servers' certificates; null for the system's CAs
      */
     public UrlClient(@Nullable List<X509Certificate> authorities) {
-        this(authorities, null);
+        this(authorities, _ -> null);
     }
 
     /**
-     * @param proxy an HTTP proxy for all requests; null for none
+     * @param proxies gives the proxy for a URL, or null for none
      */
-    public UrlClient(@Nullable List<X509Certificate> authorities, @Nullable URI proxy) {
+    public UrlClient(
+            @Nullable List<X509Certificate> authorities, Function<URI, @Nullable URI> proxies) {
         SocketTls tls =
                 new SocketTls(null, authorities == null ? Tls.systemAuthorities() : authorities);
         this.newServer =
-                hop ->
-                        proxy == null
-                                ? RemoteServer.at(hop.url(), tls)
-                                : behind(proxy, hop.url(), tls);
-        this.proxied = proxy != null;
+                hop -> {
+                    URI url = hop.url();
+                    return RemoteServer.via(
+                            proxies.apply(url),
+                            url,
+                            Urls.host(url),
+                            RemoteServer.to(url),
+                            () -> Urls.isHttps(url) ? tls : null);
+                };
     }
 
-    private UrlClient(Function<Hop, RemoteServer> newServer, boolean proxied) {
+    private UrlClient(Function<Hop, RemoteServer> newServer) {
         this.newServer = newServer;
-        this.proxied = proxied;
     }
 
     /** A client whose owner decides how each server is reached. */
     static UrlClient over(Function<Hop, RemoteServer> newServer) {
-        return new UrlClient(newServer, false);
+        return new UrlClient(newServer);
     }
 
     /**
@@ -126,11 +129,13 @@ public final class UrlClient implements AutoCloseable {
                 CallErrors.prefix(first.method(), location) + "stopped after 10 redirects");
     }
 
-    private RemoteRequest request(Hop hop, Purpose purpose) {
-        URI url = hop.url();
-        String target = (proxied && !Urls.isHttps(url) ? origin(url) : "") + Urls.target(url);
+    private static RemoteRequest request(Hop hop, Purpose purpose) {
         return new RemoteRequest(
-                hop.method(), target, hop.headers(), hop.body(), purpose == Purpose.QUESTION);
+                hop.method(),
+                Urls.target(hop.url()),
+                hop.headers(),
+                hop.body(),
+                purpose == Purpose.QUESTION);
     }
 
     private static String origin(URI url) {
@@ -159,13 +164,6 @@ public final class UrlClient implements AutoCloseable {
             server.close();
         }
         return server;
-    }
-
-    private static RemoteServer behind(URI via, URI url, SocketTls tls) {
-        String host = Urls.host(url);
-        return Urls.isHttps(url)
-                ? RemoteServer.behind(via, url, host, () -> tls)
-                : new RemoteServer(Urls.authority(url), host, RemoteServer.to(via), null);
     }
 
     @Override

@@ -2,7 +2,7 @@
  * The blocking HTTP client. {@link RemoteServer} keeps connections to one server and streams its
  * responses; proxies use it directly, and so follow no redirects. {@link UrlClient} adds redirects,
  * and {@link WebhookClient} credentials and Retry-After. It speaks HTTP/1.1, as upstream does with
- * webhooks, so that calls can reach different replicas.
+ * webhooks, so that calls can reach different replicas. Apache HttpCore parses and pools.
  *
  * <p>The rules of Go's net/http and client-go, and where this client and {@code kubeclient}, the
  * client of the API server, differ from them:

@@ -1,18 +1,22 @@
 package io.jarnetes.net.dial;
 
 import io.jarnetes.base.NettyTransport;
+import io.jarnetes.net.Urls;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelPipeline;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoop;
+import io.netty.handler.proxy.ProxyHandler;
 import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Opens connections on an event loop.
@@ -42,22 +47,51 @@ public record ChannelDialer(EventLoop loop, Duration limit, Executor lookups) {
      *     if no address accepts. Cancelling it ends the attempt.
      */
     public CompletableFuture<Channel> dial(String host, int port, Consumer<Channel> setUp) {
-        Attempt attempt = new Attempt(setUp);
-        Executor finder =
-                NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host)
-                        ? Runnable::run
-                        : lookups;
-        attempt.run(finder, () -> attempt.lookUp(host, port));
-        return attempt.result;
+        return new Attempt(setUp, null).start(host, () -> DialRules.lookUp(host, port));
+    }
+
+    /**
+     * Like {@link #dial(String, int, Consumer)}, through a tunnel of a proxy, which gets the time
+     * limit once more for its answer.
+     *
+     * @param proxy null to dial directly
+     */
+    public CompletableFuture<Channel> dial(
+            @Nullable URI proxy, String host, int port, Consumer<Channel> setUp) {
+        return proxy == null
+                ? dial(host, port, setUp)
+                : new Attempt(setUp, new Tunnel(proxy, host, port))
+                        .start(Urls.host(proxy), () -> Proxies.lookUp(proxy));
+    }
+
+    private record Tunnel(URI proxy, String host, int port) {}
+
+    private interface LookUp {
+        List<InetSocketAddress> addresses() throws IOException;
     }
 
     private final class Attempt {
         private final CompletableFuture<Channel> result = new CompletableFuture<>();
         private final List<IOException> failures = new ArrayList<>();
         private final Consumer<Channel> setUp;
+        private final @Nullable Tunnel tunnel;
 
-        Attempt(Consumer<Channel> setUp) {
+        Attempt(Consumer<Channel> setUp, @Nullable Tunnel tunnel) {
             this.setUp = setUp;
+            this.tunnel = tunnel;
+        }
+
+        CompletableFuture<Channel> start(String host, LookUp lookUp) {
+            Executor finder =
+                    NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host)
+                            ? Runnable::run
+                            : lookups;
+            run(finder, () -> lookUp(lookUp));
+            return result;
+        }
+
+        private void fail(Throwable cause) {
+            result.completeExceptionally(tunnel == null ? cause : Proxies.failure(cause));
         }
 
         /** Whatever goes wrong with the step or its executor becomes the result. */
@@ -75,14 +109,14 @@ public record ChannelDialer(EventLoop loop, Duration limit, Executor lookups) {
             }
         }
 
-        void lookUp(String host, int port) {
+        private void lookUp(LookUp lookUp) {
             // From another thread, the loop could end between any two steps of connecting, and
             // Netty would log that instead of calling the listeners.
             try {
-                List<InetSocketAddress> addresses = DialRules.lookUp(host, port);
+                List<InetSocketAddress> addresses = lookUp.addresses();
                 run(loop, () -> connect(addresses, System.nanoTime() + limit.toNanos()));
             } catch (IOException e) {
-                run(loop, () -> result.completeExceptionally(e));
+                run(loop, () -> fail(e));
             }
         }
 
@@ -93,9 +127,12 @@ public record ChannelDialer(EventLoop loop, Duration limit, Executor lookups) {
             }
             int left = addresses.size() - failures.size();
             InetSocketAddress address = addresses.get(failures.size());
+            Bootstrap bootstrap =
+                    bootstrap(DialRules.shareMillis(endNanos - System.nanoTime(), left));
             ChannelFuture connecting =
-                    bootstrap(DialRules.shareMillis(endNanos - System.nanoTime(), left))
-                            .connect(address);
+                    tunnel == null
+                            ? directly(bootstrap, address)
+                            : through(bootstrap, address, tunnel);
             result.exceptionally(failure -> {
                 Channel channel = connecting.channel();
                 if (channel.isRegistered() && channel.isOpen()) {
@@ -115,7 +152,7 @@ public record ChannelDialer(EventLoop loop, Duration limit, Executor lookups) {
                         loop,
                         left > 1
                                 ? () -> connect(addresses, endNanos)
-                                : () -> result.completeExceptionally(failures.getFirst()));
+                                : () -> fail(failures.getFirst()));
             });
         }
 
@@ -125,14 +162,19 @@ public record ChannelDialer(EventLoop loop, Duration limit, Executor lookups) {
                     .channel(NettyTransport.clientChannel(loop))
                     .option(ChannelOption.TCP_NODELAY, true)
                     .option(ChannelOption.SO_KEEPALIVE, true)
-                    .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, timeoutMillis)
+                    .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, timeoutMillis);
+        }
+
+        private ChannelFuture directly(Bootstrap bootstrap, InetSocketAddress address) {
+            return bootstrap
                     .handler(
                             new ChannelInboundHandlerAdapter() {
                                 @Override
                                 public void channelActive(ChannelHandlerContext context) {
                                     run(Runnable::run, () -> handOver(context));
                                 }
-                            });
+                            })
+                    .connect(address);
         }
 
         private void handOver(ChannelHandlerContext context) {
@@ -140,6 +182,30 @@ public record ChannelDialer(EventLoop loop, Duration limit, Executor lookups) {
             context.fireChannelActive();
             context.pipeline().remove(context.handler());
             result.complete(context.channel());
+        }
+
+        /** The future tells only whether the proxy has accepted at this address. */
+        private ChannelFuture through(Bootstrap bootstrap, InetSocketAddress address, Tunnel to) {
+            ProxyHandler handshake = Proxies.handler(to.proxy, address);
+            handshake.setConnectTimeoutMillis(limit.toMillis());
+            ChannelFuture connecting =
+                    bootstrap
+                            .disableResolver()
+                            .handler(handshake)
+                            .connect(InetSocketAddress.createUnresolved(to.host, to.port));
+            ChannelPipeline pipeline = connecting.channel().pipeline();
+            pipeline.addLast(new Proxies.Quiet());
+            handshake
+                    .connectFuture()
+                    .addListener(done -> {
+                        if (done.isSuccess()) {
+                            pipeline.remove(handshake);
+                            run(Runnable::run, () -> handOver(pipeline.lastContext()));
+                        } else if (connecting.isSuccess()) {
+                            fail(done.cause());
+                        }
+                    });
+            return connecting;
         }
     }
 }

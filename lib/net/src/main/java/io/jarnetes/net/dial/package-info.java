@@ -1,6 +1,6 @@
 /**
  * Opens TCP connections: {@link SocketDialer} for threads that block, {@link ChannelDialer} for
- * Netty's event loops.
+ * Netty's event loops. {@link Proxies} gets either kind through a proxy.
  *
  * <p>Both follow Go's rules ({@link DialRules}): a name is looked up for each connection, its
  * addresses are tried in order and share the time, and the first address's failure is reported in

@@ -6,13 +6,19 @@ import io.jarnetes.tests.support.RandomInput;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.time.Duration;
 import java.util.List;
+import org.apache.hc.core5.http.MessageConstraintException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("random")
 class RandomResponsesTest {
 
+    private static final RemoteRequest GET =
+            new RemoteRequest("GET", "/", List.of(), new byte[0], false);
     private static final List<String> EXAMPLES =
             List.of(
                     "HTTP/1.1 200 OK\r\nContent-Length: 5\r\nA: b\r\n\r\nhello",
@@ -33,14 +39,19 @@ class RandomResponsesTest {
     @Test
     void damagedResponsesFailWithAnIoException() {
         RandomInput.ofText("HTTP responses", EXAMPLES, TOKENS)
-                .refusedWith(IOException.class, EOFException.class)
+                .refusedWith(
+                        IOException.class, EOFException.class, MessageConstraintException.class)
                 .feed(
                         3_000,
                         input -> {
-                            ResponseReader reader =
-                                    new ResponseReader(new ByteArrayInputStream(input));
-                            assertThat(reader.body(reader.head()).readAllBytes())
-                                    .hasSizeLessThan(input.length);
+                            InputStream in = new ByteArrayInputStream(input);
+                            try (RemoteServer server =
+                                            RemoteServer.over(
+                                                    "x", in, OutputStream.nullOutputStream(), in);
+                                    RemoteResponse response = server.send(GET, Duration.ZERO)) {
+                                assertThat(response.body().readAllBytes())
+                                        .hasSizeLessThan(input.length);
+                            }
                         });
     }
 }

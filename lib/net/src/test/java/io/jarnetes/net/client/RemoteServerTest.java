@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -35,6 +36,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RemoteServerTest {
 
     private static final Duration LONG = Duration.ofSeconds(20);
+    private static final RemoteRequest GET =
+            new RemoteRequest("GET", "/", List.of(), new byte[0], false);
 
     private final List<String> asked = Collections.synchronizedList(new ArrayList<>());
     private ServerSocket listener;
@@ -103,6 +106,8 @@ class RemoteServerTest {
                 "HTTP/1.0 200 OK~~hi until the end|200 hi until the end",
                 "HTTP/1.1 100 Continue~~HTTP/1.1 500 Oh~Content-Length: 1~~x|500 x",
                 "HTTP/1.1 204 No Content~~|204",
+                "HTTP/1.1 200 OK~Content-Length: 2~Content-Length: 2~~hi there|200 hi",
+                "HTTP/1.1 200 OK~Content-Length : 1~a b: c~~hi|200 hi",
                 "HTTP/1.1 200 OK~A: b~ c~Content-Length:~\t2~~hi|200 hi",
             })
     void readsAllFormsOfResponses(String answer, String expected) throws IOException {
@@ -155,6 +160,66 @@ class RemoteServerTest {
     }
 
     @Test
+    void bytesThatComeWithA101AreHandedOver() throws IOException {
+        InputStream in = stream("HTTP/1.1 101 Go on\r\nContent-Length: 0\r\n\r\nfirst");
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try (RemoteResponse response = RemoteServer.over("x", in, out, in).send(GET, LONG)) {
+            assertThat(response.in()).hasContent("first");
+            response.out().write("second".getBytes(UTF_8));
+            response.out().flush();
+            assertThat(out.toString(UTF_8)).isEqualTo("GET / HTTP/1.1\r\nHost: x\r\n\r\nsecond");
+        }
+    }
+
+    /** The second text is repeated up to 2 MiB. */
+    @ParameterizedTest
+    @CsvSource({
+        "'HTTP/1.1 200 OK~A: ', x",
+        "'', HTTP/1.1 100 Continue~~",
+        "HTTP/1.1 200 OK~Transfer-Encoding: chunked~~1;, x",
+        "HTTP/1.1 200 OK~Transfer-Encoding: chunked~~0~A: b~, ' c~'",
+    })
+    void limitsAllThatIsNotContent(String start, String repeated) {
+        InputStream in =
+                stream(
+                        (start + repeated.repeat((2 << 20) / repeated.length()))
+                                .replace("~", "\r\n"));
+        RemoteServer remote = RemoteServer.over("x", in, OutputStream.nullOutputStream(), in);
+        assertThatThrownBy(() -> remote.send(GET, LONG).read(1000))
+                .hasMessage("net/http: server response headers exceeded 1048576 bytes; aborted");
+    }
+
+    private static InputStream stream(String text) {
+        return new ByteArrayInputStream(text.getBytes(ISO_8859_1));
+    }
+
+    @Test
+    void keeps25IdleConnectionsAndLetsRunningCallsEnd() throws IOException {
+        AtomicInteger open = new AtomicInteger();
+        RemoteServer remote =
+                new RemoteServer(
+                        "x",
+                        (_, tls) -> {
+                            open.incrementAndGet();
+                            return new KeptConnection(
+                                    stream("HTTP/1.1 204 No Content\r\n\r\n"),
+                                    List.of(),
+                                    OutputStream.nullOutputStream(),
+                                    open::decrementAndGet,
+                                    tls);
+                        });
+        for (int i = 0; i < 30; i++) {
+            remote.send(GET, LONG).close();
+        }
+        assertThat(open).hasValue(25);
+        try (RemoteResponse _ = remote.send(GET, LONG)) {
+            remote.close();
+            assertThat(open).hasValue(1);
+        }
+        assertThat(open).hasValue(0);
+    }
+
+    @Test
     void bytesBelowTlsCountAsUnasked() {
         InputStream none = InputStream.nullInputStream();
         InputStream record = new ByteArrayInputStream(new byte[1]);
@@ -186,11 +251,15 @@ class RemoteServerTest {
             delimiter = '|',
             value = {
                 "''|EOF",
+                "HTTP/-1.1 200~~|net/http: HTTP/1.x transport connection broken: malformed HTTP response"
+                        + " \"HTTP/-1.1 200\"",
+                "HTTP/1.1 200 OK~A: b~|EOF",
+                "HTTP/1.1 200 OK~Transfer-Encoding: chunked~~5~hi|EOF",
                 "nonsense~~|net/http: HTTP/1.x transport connection broken: malformed HTTP response"
                         + " \"nonsense\"",
                 "HTTP/1.1 200 OK~Content-Length: 9~~hi|EOF",
-                "HTTP/1.1 200 OK~Transfer-Encoding: chunked~~zz~|invalid byte in chunk length",
-                "HTTP/1.1 200 OK~Transfer-Encoding: chunked~~-1~|invalid byte in chunk length",
+                "HTTP/1.1 200 OK~Transfer-Encoding: chunked~~zz~|malformed chunked encoding",
+                "HTTP/1.1 200 OK~Transfer-Encoding: chunked~~-1~|malformed chunked encoding",
                 "HTTP/1.1 200 OK~Transfer-Encoding: chunked~~1~ab~|malformed chunked encoding",
                 "HTTP/1.1 200 OK~Transfer-Encoding: gzip~~|unsupported transfer encoding: \"gzip\"",
                 "HTTP/1.1 200 OK~Content-Length: -1~~|bad Content-Length \"-1\"",

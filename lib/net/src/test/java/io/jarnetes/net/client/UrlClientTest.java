@@ -123,8 +123,8 @@ class UrlClientTest {
     @Test
     void aProxyGetsTheWholeUrl() throws IOException {
         String url = at(servers.serve(UrlClientTest::describe)) + "/a?b";
-        try (UrlClient client =
-                new UrlClient(List.of(), at(servers.serve(UrlClientTest::describe)))) {
+        URI proxy = at(servers.serve(UrlClientTest::describe));
+        try (UrlClient client = new UrlClient(List.of(), _ -> proxy)) {
             assertThat(client.get(url, "").text(UTF_8)).isEqualTo("GET|" + url + "||");
         }
     }
@@ -144,7 +144,7 @@ class UrlClientTest {
                         Tls.server(identity, List.of(), ClientAuth.NONE), UrlClientTest::describe);
         try (ExecutorService threads = Executors.newCachedThreadPool();
                 ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
-                UrlClient client = new UrlClient(identity.chain(), at(proxy.getLocalPort()))) {
+                UrlClient client = new UrlClient(identity.chain(), _ -> at(proxy.getLocalPort()))) {
             var response =
                     threads.submit(() -> client.get("https://127.0.0.1:" + port + "/a", "key"));
             try (Socket from = proxy.accept();

@@ -88,9 +88,7 @@ public final class KubeconfigServer implements AutoCloseable {
         boolean named = !config.serverName().equals(host);
         return (at, tls) -> {
             String name = named ? config.serverName() : Urls.host(at);
-            return proxy == null
-                    ? RemoteServer.following(Urls.authority(at), name, RemoteServer.to(at), tls)
-                    : RemoteServer.behind(proxy, at, name, tls);
+            return RemoteServer.via(proxy, at, name, RemoteServer.to(at), tls);
         };
     }
 

@@ -6,6 +6,7 @@ import io.jarnetes.net.client.UrlClient;
 import io.jarnetes.net.client.WholeResponse;
 import io.jarnetes.text.GoUrl;
 import java.io.IOException;
+import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -42,7 +43,8 @@ final class UrlDiscovery extends Registry implements AutoCloseable {
         this.url = url.replaceFirst("(?<!/)/+$", "");
         this.waiter = waiter;
         String proxyUrl = proxy.contains("://") ? proxy : "http://" + proxy;
-        this.http = new UrlClient(null, proxy.isEmpty() ? null : GoUrl.uri(proxyUrl));
+        URI via = proxy.isEmpty() ? null : GoUrl.uri(proxyUrl);
+        this.http = new UrlClient(null, _ -> via);
     }
 
     private record Answer(JsonNode body, long index) {
