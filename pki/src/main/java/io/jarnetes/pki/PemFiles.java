@@ -135,12 +135,19 @@ final class PemFiles {
     }
 
     static String text(Path file) {
+        return SavedText.decodeLeniently(bytes(file));
+    }
+
+    private static byte[] bytes(Path file) {
         try {
-            return SavedText.decodeLeniently(Files.readAllBytes(file));
+            return SavedText.bytes(file);
         } catch (NoSuchFileException e) {
             throw new PkiException(file + " is missing");
-        } catch (IOException e) {
+        } catch (FileSystemException e) {
             throw new PkiException(file + " can't be read: " + reason(e), e);
+        } catch (IOException e) {
+            // The message names the file.
+            throw new PkiException(String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -183,7 +190,7 @@ final class PemFiles {
             Platform.current().rename(file, kept);
             return;
         }
-        byte[] content = Files.readAllBytes(file);
+        byte[] content = bytes(file);
         Platform.current().createPrivate(kept);
         Files.write(kept, content, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
     }

@@ -34,6 +34,19 @@ class PemTest {
         return Pem.read(dir.resolve(name));
     }
 
+    @Test
+    void anUnreadableFileIsNamedOnce() throws Exception {
+        Path huge = Files.write(dir.resolve("huge.crt"), new byte[(32 << 20) + 1]);
+        assertThatThrownBy(() -> Pem.read(huge))
+                .hasMessageStartingWith(huge + " is larger than 32 MiB");
+        for (Path file : List.of(huge, dir, huge.resolve("below"), dir.resolve("none"))) {
+            assertThatThrownBy(() -> Pem.read(file))
+                    .isInstanceOf(TlsException.class)
+                    .message()
+                    .containsOnlyOnce(file.toString());
+        }
+    }
+
     /** A file with key, parameters, certificates and remarks, a byte order mark and CRLF. */
     @Test
     void otherBlocksOfAFileAreIgnored() throws Exception {

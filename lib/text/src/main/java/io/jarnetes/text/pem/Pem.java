@@ -4,7 +4,7 @@ import io.jarnetes.text.SavedText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.PrivateKey;
@@ -241,21 +241,24 @@ public final class Pem {
      * The text of a file that contains PEM. Bytes that aren't UTF-8 are replaced, since they can
      * only be outside the blocks.
      *
-     * @throws TlsException when the file can't be read
+     * @throws TlsException when the file can't be read, or is too large
      */
     public static String read(Path file) {
         try {
-            return SavedText.decodeLeniently(Files.readAllBytes(file));
-        } catch (IOException e) {
+            return SavedText.decodeLeniently(SavedText.bytes(file));
+        } catch (FileSystemException e) {
             throw new TlsException("open " + file + ": " + reason(e), e);
+        } catch (IOException e) {
+            // The message names the file.
+            throw new TlsException(String.valueOf(e.getMessage()), e);
         }
     }
 
-    private static String reason(IOException e) {
+    private static String reason(FileSystemException e) {
         return switch (e) {
             case java.nio.file.NoSuchFileException missing -> "no such file or directory";
             case java.nio.file.AccessDeniedException denied -> "permission denied";
-            default -> String.valueOf(e.getMessage());
+            default -> String.valueOf(e.getReason());
         };
     }
 }
