@@ -83,7 +83,7 @@ public final class Transport implements AutoCloseable {
             ClientLoop shared) {
         URI url = URI.create(config.server().replaceFirst("(?<![:/])/+$", ""));
         this.serverName = config.serverName();
-        this.proxy = config.proxy();
+        this.proxy = config.proxy(url);
         this.host = Urls.host(url);
         this.port = Urls.portOrDefault(url);
         this.authority = Urls.authority(url);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.net.Urls;
+import io.jarnetes.net.dial.ProxyVariables;
 import io.jarnetes.text.GoUrl;
 import io.jarnetes.text.pem.Pem;
 import java.io.IOException;
@@ -90,11 +91,16 @@ record ClusterEntry(
         return new ClusterEntry(url, authority, insecure, serverName, proxy, pluginSettings);
     }
 
+    @Nullable URI proxyFor(URI url) {
+        return proxy != null ? proxy : ProxyVariables.ofThisProcess().proxy(url);
+    }
+
     /** Whether no other machine can read what is sent to the server. */
     boolean isConfidential() {
         URI url = URI.create(server);
         return Urls.isHttps(url)
-                || (proxy == null && Urls.host(url).matches("localhost|::1|127(\\.\\d+){3}"));
+                || (proxyFor(url) == null
+                        && Urls.host(url).matches("localhost|::1|127(\\.\\d+){3}"));
     }
 
     /** Empty if any server is accepted. */

@@ -120,9 +120,13 @@ public final class KubeConfig {
                 : cluster.serverName();
     }
 
-    /** Null if the server is dialled directly. */
-    public @Nullable URI proxy() {
-        return cluster.proxy();
+    /**
+     * The {@code proxy-url}, or else the proxy of the environment; null to dial directly.
+     *
+     * @param url the server's, or the target of a redirect
+     */
+    public @Nullable URI proxy(URI url) {
+        return cluster.proxyFor(url);
     }
 
     /** Null for none. */

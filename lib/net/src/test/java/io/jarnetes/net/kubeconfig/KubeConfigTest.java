@@ -8,6 +8,7 @@ import io.jarnetes.base.log.KlogLog;
 import io.jarnetes.tests.support.Eventually;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,7 +89,7 @@ class KubeConfigTest {
     void urlsAreReadAsGoReadsThem() throws IOException {
         KubeConfig config = load("server: 'HTTPS://a_b:1/c d', proxy-url: 'SOCKS5://u:p@w@e'", "");
         assertThat(config.server()).isEqualTo("https://a_b:1/c%20d");
-        assertThat(config.proxy()).hasToString("socks5://u:p%40w@e");
+        assertThat(config.proxy(URI.create(config.server()))).hasToString("socks5://u:p%40w@e");
     }
 
     @Test

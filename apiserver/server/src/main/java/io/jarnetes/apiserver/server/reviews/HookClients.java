@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.reviews;
 
 import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
+import io.jarnetes.apiserver.server.nodes.NodeRoutes;
 import io.jarnetes.apiserver.server.reviews.Redirects.Redirect;
 import io.jarnetes.apiserver.server.webhook.LargeAnswers;
 import io.jarnetes.base.metrics.Metrics;
@@ -10,6 +11,7 @@ import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.Urls;
 import io.jarnetes.net.client.RemoteServer;
 import io.jarnetes.net.client.WebhookClient;
+import io.jarnetes.net.dial.ProxyVariables;
 import io.jarnetes.net.kubeconfig.Credentials;
 import io.jarnetes.text.GoPath;
 import io.jarnetes.text.GoUrl;
@@ -112,11 +114,9 @@ public final class HookClients implements AutoCloseable {
                 credentials.of(host, port, trusted),
                 // As upstream, expect the Service's name even from the target of an HTTP redirect.
                 (at, tls) ->
-                        RemoteServer.following(
-                                Urls.authority(at),
-                                host,
-                                Urls.sameHostAndPort(at, url) ? route : toHost(at),
-                                tls),
+                        Urls.sameHostAndPort(at, url)
+                                ? RemoteServer.following(Urls.authority(at), host, route, tls)
+                                : outside(at, host, tls),
                 redirect);
     }
 
@@ -133,13 +133,16 @@ public final class HookClients implements AutoCloseable {
         return client(
                 URI.create("https://" + Urls.authority(url) + clean(url.getPath())),
                 credentials.of(Urls.host(url), Urls.portOrDefault(url), CaBundles.pem(config)),
-                (at, tls) ->
-                        RemoteServer.following(Urls.authority(at), Urls.host(at), toHost(at), tls),
+                (at, tls) -> outside(at, Urls.host(at), tls),
                 null);
     }
 
-    private RemoteServer.Route toHost(URI url) {
-        return routes.nodes().toHost(Urls.host(url), Urls.portOrDefault(url));
+    private RemoteServer outside(URI url, String name, RemoteServer.TlsSource tls) {
+        NodeRoutes nodes = routes.nodes();
+        // A proxy would get around the route, which is what refuses the calls of a confined server.
+        URI proxy = nodes.confined() ? null : ProxyVariables.ofThisProcess().proxy(url);
+        return RemoteServer.via(
+                proxy, url, name, nodes.toHost(Urls.host(url), Urls.portOrDefault(url)), tls);
     }
 
     private HookClient client(

@@ -83,12 +83,11 @@ public final class KubeconfigServer implements AutoCloseable {
     }
 
     private static WebhookClient.Servers servers(KubeConfig config, String host) {
-        URI proxy = config.proxy();
         // A tls-server-name also holds for the targets of redirects.
         boolean named = !config.serverName().equals(host);
         return (at, tls) -> {
             String name = named ? config.serverName() : Urls.host(at);
-            return RemoteServer.via(proxy, at, name, RemoteServer.to(at), tls);
+            return RemoteServer.via(config.proxy(at), at, name, RemoteServer.to(at), tls);
         };
     }
 

@@ -2,6 +2,7 @@ package io.jarnetes.etcd.client.grpc;
 
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.net.dial.ChannelDialer;
+import io.jarnetes.net.dial.ProxyVariables;
 import io.jarnetes.net.dial.UnixDialer;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
@@ -11,6 +12,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
@@ -79,10 +81,13 @@ final class Dialer {
 
     private CompletableFuture<Channel> open(Address member, Consumer<Channel> setUp) {
         Path socket = member.socket();
-        return socket != null
-                ? UnixDialer.dial(loop, socket, setUp)
-                : new ChannelDialer(loop, Duration.ofSeconds(TIMEOUT_SECONDS))
-                        .dial(member.host(), member.port(), setUp);
+        if (socket != null) {
+            return UnixDialer.dial(loop, socket, setUp);
+        }
+        // Go's gRPC takes HTTPS_PROXY even without TLS.
+        URI proxy = ProxyVariables.ofThisProcess().proxy(true, member.host(), member.port());
+        return new ChannelDialer(loop, Duration.ofSeconds(TIMEOUT_SECONDS))
+                .dial(proxy, member.host(), member.port(), setUp);
     }
 
     private void setUp(Channel channel, Address member, Promise<MemberConnection> greeted) {

@@ -4,6 +4,7 @@ import io.jarnetes.base.Load;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.net.Urls;
 import io.jarnetes.net.dial.ChannelDialer;
+import io.jarnetes.net.dial.ProxyVariables;
 import io.jarnetes.net.dial.UnixDialer;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
@@ -80,7 +81,11 @@ public final class PeerDialer {
         EventLoop loop = nextLoop();
         if (!Sockets.isUnix(url)) {
             return new ChannelDialer(loop, Duration.ofMillis(READ_TIMEOUT_MILLIS), loops.blocking())
-                    .dial(Urls.host(url), Urls.portOrDefault(url), setUp);
+                    .dial(
+                            ProxyVariables.ofThisProcess().proxy(url),
+                            Urls.host(url),
+                            Urls.portOrDefault(url),
+                            setUp);
         }
         CompletableFuture<Channel> open = new CompletableFuture<>();
         // As with TCP, only a connected channel is set up, before it reads anything.

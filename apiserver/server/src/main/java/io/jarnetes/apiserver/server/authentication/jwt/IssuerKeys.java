@@ -9,6 +9,7 @@ import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.client.UrlClient;
 import io.jarnetes.net.client.WholeResponse;
+import io.jarnetes.net.dial.ProxyVariables;
 import io.jarnetes.text.Excerpt;
 import io.jarnetes.text.GoQuote;
 import io.jarnetes.text.pem.Pem;
@@ -57,7 +58,8 @@ final class IssuerKeys {
         return new UrlClient(
                 authorities.isEmpty()
                         ? null
-                        : Pem.certificates(authorities, "certificateAuthority"));
+                        : Pem.certificates(authorities, "certificateAuthority"),
+                ProxyVariables.ofThisProcess()::proxy);
     }
 
     /** Starts with the keys of an earlier configuration, if they came from the same server. */
