@@ -57,7 +57,7 @@
     <module>tools/status</module>
     <module>tools/console</module>
     <module>tools/challenges</module>
-    <module>testing/host</module>
+    <module>tools/testhost</module>
     <module>launcher</module>
     <module>hack/benchmarks</module>
     <module>testing/core</module>
@@ -510,7 +510,7 @@
       </dependency>
       <dependency>
         <groupId>io.jarnetes</groupId>
-        <artifactId>inspect</artifactId>
+        <artifactId>backup</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -535,7 +535,7 @@
       </dependency>
       <dependency>
         <groupId>io.jarnetes</groupId>
-        <artifactId>testing-host</artifactId>
+        <artifactId>testhost</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

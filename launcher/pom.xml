@@ -58,7 +58,7 @@
     </dependency>
     <dependency>
       <groupId>io.jarnetes</groupId>
-      <artifactId>inspect</artifactId>
+      <artifactId>backup</artifactId>
     </dependency>
     <dependency>
       <groupId>io.jarnetes</groupId>
@@ -78,7 +78,7 @@
     </dependency>
     <dependency>
       <groupId>io.jarnetes</groupId>
-      <artifactId>testing-host</artifactId>
+      <artifactId>testhost</artifactId>
     </dependency>
   </dependencies>
 

@@ -152,7 +152,7 @@
         </dependency>
         <dependency>
           <groupId>io.jarnetes</groupId>
-          <artifactId>inspect</artifactId>
+          <artifactId>backup</artifactId>
           <scope>compile</scope>
         </dependency>
         <dependency>
@@ -177,7 +177,7 @@
         </dependency>
         <dependency>
           <groupId>io.jarnetes</groupId>
-          <artifactId>testing-host</artifactId>
+          <artifactId>testhost</artifactId>
           <scope>compile</scope>
         </dependency>
         <dependency>

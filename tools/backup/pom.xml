@@ -9,7 +9,7 @@
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>inspect</artifactId>
+  <artifactId>backup</artifactId>
 
   <dependencies>
     <dependency>

@@ -37,7 +37,7 @@
     </dependency>
     <dependency>
       <groupId>io.jarnetes</groupId>
-      <artifactId>inspect</artifactId>
+      <artifactId>backup</artifactId>
     </dependency>
     <dependency>
       <groupId>io.jarnetes</groupId>

@@ -1,5 +1,6 @@
 package io.jarnetes.launcher;
 
+import io.jarnetes.backup.InspectException;
 import io.jarnetes.base.HeapKeeper;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Program;
@@ -10,7 +11,6 @@ import io.jarnetes.cluster.text.CommandName;
 import io.jarnetes.cluster.text.TextEncoding;
 import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.cluster.timeout.StopSignal;
-import io.jarnetes.inspect.InspectException;
 import io.jarnetes.launcher.cli.CommandLine;
 import io.jarnetes.launcher.cli.Help;
 import io.jarnetes.launcher.install.Installation;

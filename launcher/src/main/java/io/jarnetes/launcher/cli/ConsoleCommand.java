@@ -1,6 +1,8 @@
 package io.jarnetes.launcher.cli;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
+import io.jarnetes.backup.files.Backup;
+import io.jarnetes.backup.writes.Requests;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.log.KlogLog;
@@ -19,8 +21,6 @@ import io.jarnetes.console.StoreViews;
 import io.jarnetes.console.TokenFile;
 import io.jarnetes.console.http.Feature;
 import io.jarnetes.etcd.access.client.ClientConfig;
-import io.jarnetes.inspect.backup.Backup;
-import io.jarnetes.inspect.writes.Requests;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

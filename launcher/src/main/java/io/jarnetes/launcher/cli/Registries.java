@@ -1,6 +1,10 @@
 package io.jarnetes.launcher.cli;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
+import io.jarnetes.backup.files.Backup;
+import io.jarnetes.backup.files.KeyPrefix;
+import io.jarnetes.backup.registry.Registry;
+import io.jarnetes.backup.salvage.SalvageHint;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.cluster.components.EtcdAccess;
@@ -8,10 +12,6 @@ import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.etcd.access.reader.KeyReader;
 import io.jarnetes.etcd.access.reader.ReadException;
 import io.jarnetes.etcd.access.reader.StoreReader;
-import io.jarnetes.inspect.backup.Backup;
-import io.jarnetes.inspect.backup.KeyPrefix;
-import io.jarnetes.inspect.registry.Registry;
-import io.jarnetes.inspect.salvage.SalvageHint;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,17 +1,17 @@
 package io.jarnetes.launcher.cli;
 
+import io.jarnetes.backup.export.Export;
+import io.jarnetes.backup.export.ExportFolder;
+import io.jarnetes.backup.export.ExportStream;
+import io.jarnetes.backup.export.Request;
+import io.jarnetes.backup.registry.Registry;
+import io.jarnetes.backup.registry.RegistryOutput;
+import io.jarnetes.backup.salvage.SalvagedStore;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.cluster.text.ShellSyntax;
 import io.jarnetes.cluster.text.UserException;
-import io.jarnetes.inspect.export.Export;
-import io.jarnetes.inspect.export.ExportFolder;
-import io.jarnetes.inspect.export.ExportStream;
-import io.jarnetes.inspect.export.Request;
-import io.jarnetes.inspect.registry.Registry;
-import io.jarnetes.inspect.registry.RegistryOutput;
-import io.jarnetes.inspect.salvage.SalvagedStore;
 import io.jarnetes.os.Folders;
 import io.jarnetes.os.Platform;
 import io.jarnetes.os.UserShell;

@@ -1,6 +1,13 @@
 package io.jarnetes.launcher.cli;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
+import io.jarnetes.backup.files.Backup;
+import io.jarnetes.backup.registry.Printable;
+import io.jarnetes.backup.salvage.ReportText;
+import io.jarnetes.backup.salvage.SalvagedStore;
+import io.jarnetes.backup.snapshot.Backups;
+import io.jarnetes.backup.snapshot.EncryptionKeys;
+import io.jarnetes.backup.values.Value;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.Load;
 import io.jarnetes.base.flags.Flag;
@@ -13,13 +20,6 @@ import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.console.Source;
 import io.jarnetes.etcd.access.client.ClientConfig;
 import io.jarnetes.etcd.access.client.Security;
-import io.jarnetes.inspect.backup.Backup;
-import io.jarnetes.inspect.registry.Printable;
-import io.jarnetes.inspect.salvage.ReportText;
-import io.jarnetes.inspect.salvage.SalvagedStore;
-import io.jarnetes.inspect.snapshot.Backups;
-import io.jarnetes.inspect.snapshot.EncryptionKeys;
-import io.jarnetes.inspect.values.Value;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;

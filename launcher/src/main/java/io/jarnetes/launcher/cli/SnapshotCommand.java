@@ -1,5 +1,9 @@
 package io.jarnetes.launcher.cli;
 
+import io.jarnetes.backup.files.Backup;
+import io.jarnetes.backup.snapshot.ClusterSnapshots;
+import io.jarnetes.backup.snapshot.Settings;
+import io.jarnetes.backup.snapshot.SnapshotFile;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.output.Columns;
@@ -10,10 +14,6 @@ import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.cluster.directory.Swap;
 import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.etcd.storage.disk.Disk;
-import io.jarnetes.inspect.backup.Backup;
-import io.jarnetes.inspect.snapshot.ClusterSnapshots;
-import io.jarnetes.inspect.snapshot.Settings;
-import io.jarnetes.inspect.snapshot.SnapshotFile;
 import io.jarnetes.os.Platform;
 import io.jarnetes.text.Humanize;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.cli;
 
+import io.jarnetes.backup.snapshot.DataSources;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.output.Terminal;
@@ -17,7 +18,6 @@ import io.jarnetes.cluster.observe.ComponentHealth;
 import io.jarnetes.cluster.text.CommandName;
 import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.cluster.up.LastEnd;
-import io.jarnetes.inspect.snapshot.DataSources;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.status.Diagnosis;
 import io.jarnetes.status.StatusTable;

@@ -1,5 +1,7 @@
 package io.jarnetes.launcher.cli;
 
+import io.jarnetes.backup.files.Backup;
+import io.jarnetes.backup.snapshot.SavedCluster;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.ServiceManager;
 import io.jarnetes.base.flags.Flag;
@@ -27,8 +29,6 @@ import io.jarnetes.cluster.up.StartLog;
 import io.jarnetes.cluster.up.StartPlan;
 import io.jarnetes.cluster.workers.DockerWorkers;
 import io.jarnetes.cluster.workers.WorkerRules;
-import io.jarnetes.inspect.backup.Backup;
-import io.jarnetes.inspect.snapshot.SavedCluster;
 import io.jarnetes.kubemodel.simulated.WorkerAdvice;
 import io.jarnetes.os.Platform;
 import io.jarnetes.testhost.Owner;

@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.cli;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
+import io.jarnetes.backup.snapshot.DataSources;
 import io.jarnetes.base.log.KlogLog;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.output.Sentence;
@@ -36,7 +37,6 @@ import io.jarnetes.console.StoreViews;
 import io.jarnetes.console.TokenFile;
 import io.jarnetes.console.http.Feature;
 import io.jarnetes.etcd.access.reader.ClusterReader;
-import io.jarnetes.inspect.snapshot.DataSources;
 import io.jarnetes.status.Diagnosis;
 import io.jarnetes.status.live.LiveFacts;
 import io.jarnetes.text.Shell;

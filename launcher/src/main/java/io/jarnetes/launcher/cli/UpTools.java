@@ -1,5 +1,6 @@
 package io.jarnetes.launcher.cli;
 
+import io.jarnetes.backup.snapshot.DataSources;
 import io.jarnetes.challenges.files.ChallengeFiles;
 import io.jarnetes.challenges.files.ChallengePolicy;
 import io.jarnetes.challenges.running.RunningChallenge;
@@ -13,7 +14,6 @@ import io.jarnetes.cluster.spec.ClusterSpec;
 import io.jarnetes.cluster.up.Diagnoser;
 import io.jarnetes.cluster.up.Extension;
 import io.jarnetes.cluster.up.StartPlan;
-import io.jarnetes.inspect.snapshot.DataSources;
 import io.jarnetes.kubemodel.simulated.WorkerAdvice;
 import io.jarnetes.launcher.install.ShellPrograms;
 import io.jarnetes.status.Diagnosis;

@@ -139,7 +139,7 @@ final class Recipes {
 
     private List<String> loadGenerator(String words) {
         String classPath = jar + File.pathSeparator + loadGenerators;
-        return arguments(flags.line("cli"), classPath, "io.jarnetes.bench." + words);
+        return arguments(flags.line("cli"), classPath, "io.jarnetes.benchmarks." + words);
     }
 
     private List<String> recorded(String words) {

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
+import io.jarnetes.backup.export.Export;
+import io.jarnetes.backup.export.ExportStream;
+import io.jarnetes.backup.export.Request;
+import io.jarnetes.backup.registry.Registry;
 import io.jarnetes.etcd.access.reader.SnapshotReader;
-import io.jarnetes.inspect.export.Export;
-import io.jarnetes.inspect.export.ExportStream;
-import io.jarnetes.inspect.export.Request;
-import io.jarnetes.inspect.registry.Registry;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.jarnetes.apiserver.server.storage.encryption.EncryptionConfig;
+import io.jarnetes.backup.snapshot.DataSources;
+import io.jarnetes.backup.snapshot.EncryptionKeys;
 import io.jarnetes.cluster.advice.DataChoice;
 import io.jarnetes.cluster.advice.DataSource;
 import io.jarnetes.cluster.components.CommandLines;
@@ -30,8 +32,6 @@ import io.jarnetes.etcd.storage.mvcc.Mvcc;
 import io.jarnetes.etcd.storage.wal.Wal;
 import io.jarnetes.etcd.storage.wal.WalOptions;
 import io.jarnetes.etcd.storage.wal.WalSnapshot;
-import io.jarnetes.inspect.snapshot.DataSources;
-import io.jarnetes.inspect.snapshot.EncryptionKeys;
 import io.jarnetes.launcher.Commands;
 import io.jarnetes.os.Folders;
 import io.jarnetes.pki.PkiDirectory;

@@ -2,10 +2,10 @@ package io.jarnetes.challenges;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.jarnetes.backup.registry.Printable;
 import io.jarnetes.challenges.format.Folder;
 import io.jarnetes.challenges.format.Source;
 import io.jarnetes.cluster.text.UserException;
-import io.jarnetes.inspect.registry.Printable;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,7 @@
 package io.jarnetes.console;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
+import io.jarnetes.backup.writes.Requests;
 import io.jarnetes.base.probe.Probe;
 import io.jarnetes.console.http.Feature;
 import io.jarnetes.console.http.Routes;
@@ -10,7 +11,6 @@ import io.jarnetes.console.raft.RaftRoutes;
 import io.jarnetes.console.raft.Recorder;
 import io.jarnetes.console.way.WayRoutes;
 import io.jarnetes.etcd.access.client.ClientConfig;
-import io.jarnetes.inspect.writes.Requests;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

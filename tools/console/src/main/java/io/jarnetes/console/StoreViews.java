@@ -1,5 +1,9 @@
 package io.jarnetes.console;
 
+import io.jarnetes.backup.salvage.ReportText;
+import io.jarnetes.backup.salvage.SalvagedStore;
+import io.jarnetes.backup.writes.Describer;
+import io.jarnetes.backup.writes.Requests;
 import io.jarnetes.console.http.Feature;
 import io.jarnetes.console.http.Feed;
 import io.jarnetes.console.http.Routes;
@@ -14,10 +18,6 @@ import io.jarnetes.console.store.Follower;
 import io.jarnetes.console.store.Mirror;
 import io.jarnetes.console.store.State;
 import io.jarnetes.etcd.access.reader.StoreReader;
-import io.jarnetes.inspect.salvage.ReportText;
-import io.jarnetes.inspect.salvage.SalvagedStore;
-import io.jarnetes.inspect.writes.Describer;
-import io.jarnetes.inspect.writes.Requests;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -5,10 +5,10 @@ import static io.jarnetes.console.TestEtcd.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
+import io.jarnetes.backup.files.Backup;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.etcd.access.reader.SnapshotReader;
 import io.jarnetes.etcd.client.kv.Op;
-import io.jarnetes.inspect.backup.Backup;
 import io.jarnetes.tests.support.TestPorts;
 import java.io.IOException;
 import java.nio.ByteBuffer;

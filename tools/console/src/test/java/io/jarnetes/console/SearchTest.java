@@ -3,7 +3,7 @@ package io.jarnetes.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.inspect.values.RegistryNames;
+import io.jarnetes.backup.values.RegistryNames;
 import io.jarnetes.tests.support.TestPorts;
 import java.io.IOException;
 import java.io.InputStream;

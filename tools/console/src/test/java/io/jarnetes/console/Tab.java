@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
+import io.jarnetes.backup.writes.Requests;
 import io.jarnetes.base.log.ConsoleLog;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.console.http.Feature;
 import io.jarnetes.etcd.access.client.ClientConfig;
-import io.jarnetes.inspect.writes.Requests;
 import io.jarnetes.tests.support.Eventually;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,10 +1,10 @@
 package io.jarnetes.apiserver.server;
 
+import io.jarnetes.apiserver.formats.errors.FieldError;
 import io.jarnetes.apiserver.server.admission.optional.UnversionedSettings;
 import io.jarnetes.apiserver.server.admission.plugins.LimitedResources;
 import io.jarnetes.apiserver.server.admission.podsecurity.PodSecurityConfig;
 import io.jarnetes.apiserver.server.config.ConfigFormat;
-import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.reviews.HookCredentials;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.yaml.Yaml;

@@ -173,7 +173,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule never5PackagesFormNoCycles =
-            slices().matching("io.jarnetes.apiserver.server.(**)").should().beFreeOfCycles();
+            slices().matching("io.jarnetes.apiserver.(**)").should().beFreeOfCycles();
 
     @ArchTest
     static final ArchRule never5OnlyTheCompositionRootImportsTheLab =
@@ -287,7 +287,7 @@ class ArchitectureTest {
                     .resideOutsideOfPackages(
                             "io.jarnetes.pki..",
                             "io.jarnetes.launcher..",
-                            "io.jarnetes.inspect.open",
+                            "io.jarnetes.backup.open",
                             "io.jarnetes.cluster..",
                             "io.jarnetes.status..",
                             "io.jarnetes.challenges..",

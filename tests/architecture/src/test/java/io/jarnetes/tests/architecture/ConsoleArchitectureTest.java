@@ -24,7 +24,7 @@ class ConsoleArchitectureTest {
                     .should()
                     .dependOnClassesThat()
                     .haveNameMatching(
-                            "io\\.jarnetes\\.(?!(console|inspect|base|text|os|net|kubemodel|etcd\\.access|apiserver\\.schema)\\."
+                            "io\\.jarnetes\\.(?!(console|backup|base|text|os|net|kubemodel|etcd\\.access|apiserver\\.schema)\\."
                                     + "|apiserver\\.server\\.storage\\.(codec\\.StoredValues|etcd\\.StorageException)).*");
 
     @ArchTest

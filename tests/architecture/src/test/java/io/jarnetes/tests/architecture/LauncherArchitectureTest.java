@@ -64,7 +64,7 @@ class LauncherArchitectureTest {
                                     (Slice slice) ->
                                             slice.getNamePart(1)
                                                     .matches(
-                                                            "(cluster|inspect|status|challenges|testhost)\\b.*")))
+                                                            "(cluster|backup|status|challenges|testhost)\\b.*")))
                     .should()
                     .beFreeOfCycles();
 }

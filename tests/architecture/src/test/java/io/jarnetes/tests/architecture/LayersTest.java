@@ -49,7 +49,7 @@ class LayersTest {
                     .layer("status")
                     .definedBy("io.jarnetes.status..")
                     .layer("backup")
-                    .definedBy("io.jarnetes.inspect..")
+                    .definedBy("io.jarnetes.backup..")
                     .layer("host")
                     .definedBy("io.jarnetes.testhost..")
                     .layer("cluster")

@@ -67,7 +67,7 @@ class NetworkRulesTest {
         return noClasses()
                 .that()
                 .resideOutsideOfPackages(
-                        Stream.concat(Stream.of("bench"), Stream.of(packages))
+                        Stream.concat(Stream.of("benchmarks"), Stream.of(packages))
                                 .map(name -> "io.jarnetes." + name + "..")
                                 .toArray(String[]::new))
                 .should();

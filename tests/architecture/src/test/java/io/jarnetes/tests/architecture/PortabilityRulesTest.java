@@ -20,7 +20,7 @@ class PortabilityRulesTest {
     static final ArchRule onlyOsBuildsCommandLines =
             noClasses()
                     .that()
-                    .resideOutsideOfPackages("io.jarnetes.os..", "io.jarnetes.bench..")
+                    .resideOutsideOfPackages("io.jarnetes.os..", "io.jarnetes.benchmarks..")
                     .should()
                     .accessTargetWhere(
                             named("java.lang.(ProcessBuilder.(<init>|command)|Runtime.exec)"))

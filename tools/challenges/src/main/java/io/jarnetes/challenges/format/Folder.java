@@ -2,11 +2,11 @@ package io.jarnetes.challenges.format;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.jarnetes.backup.registry.Printable;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.base.yaml.YamlException;
 import io.jarnetes.base.yaml.YamlValue;
 import io.jarnetes.cluster.text.UserException;
-import io.jarnetes.inspect.registry.Printable;
 import io.jarnetes.text.Digests;
 import io.jarnetes.text.SavedText;
 import java.io.ByteArrayOutputStream;

@@ -1,7 +1,7 @@
 package io.jarnetes.challenges.format;
 
+import io.jarnetes.backup.registry.Printable;
 import io.jarnetes.console.lessons.Language;
-import io.jarnetes.inspect.registry.Printable;
 
 /** A text in both languages. Control characters are escaped, so it is safe to print. */
 public record Text(String english, String chinese) {

@@ -1,7 +1,7 @@
 package io.jarnetes.challenges.goals;
 
-import io.jarnetes.apiserver.server.jsonpath.JsonPath;
-import io.jarnetes.apiserver.server.jsonpath.JsonPathException;
+import io.jarnetes.apiserver.json.jsonpath.JsonPath;
+import io.jarnetes.apiserver.json.jsonpath.JsonPathException;
 import io.jarnetes.challenges.format.Entry;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;

@@ -1,7 +1,7 @@
 package io.jarnetes.challenges.goals;
 
-import io.jarnetes.apiserver.server.regexp.GoRegexp;
-import io.jarnetes.apiserver.server.regexp.RegexpException;
+import io.jarnetes.apiserver.formats.regexp.GoRegexp;
+import io.jarnetes.apiserver.formats.regexp.RegexpException;
 import io.jarnetes.challenges.format.Entry;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.KubeObject;

@@ -1,10 +1,10 @@
 package io.jarnetes.challenges.goals;
 
+import io.jarnetes.backup.registry.Printable;
 import io.jarnetes.challenges.format.Entry;
 import io.jarnetes.challenges.format.Folder;
 import io.jarnetes.cluster.network.Answer;
 import io.jarnetes.cluster.observe.UpstreamTexts;
-import io.jarnetes.inspect.registry.Printable;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;

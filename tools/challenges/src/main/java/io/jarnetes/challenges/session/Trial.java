@@ -1,5 +1,6 @@
 package io.jarnetes.challenges.session;
 
+import io.jarnetes.backup.registry.Printable;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.challenges.Challenge;
 import io.jarnetes.challenges.format.Folder;
@@ -8,7 +9,6 @@ import io.jarnetes.challenges.goals.Verdict;
 import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.cluster.timeout.ProgressTimeout;
 import io.jarnetes.console.lessons.Language;
-import io.jarnetes.inspect.registry.Printable;
 import io.jarnetes.os.Folders;
 import java.io.IOException;
 import java.nio.file.Files;

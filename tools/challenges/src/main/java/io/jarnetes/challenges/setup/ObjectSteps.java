@@ -1,8 +1,8 @@
 package io.jarnetes.challenges.setup;
 
+import io.jarnetes.apiserver.json.patch.MergePatch;
+import io.jarnetes.apiserver.json.patch.PatchException;
 import io.jarnetes.apiserver.server.KubeApiserver;
-import io.jarnetes.apiserver.server.patch.MergePatch;
-import io.jarnetes.apiserver.server.patch.PatchException;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.challenges.format.Entry;
 import io.jarnetes.challenges.format.Folder;

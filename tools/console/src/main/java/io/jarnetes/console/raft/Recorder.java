@@ -1,9 +1,9 @@
 package io.jarnetes.console.raft;
 
+import io.jarnetes.backup.writes.Requests;
 import io.jarnetes.base.BargingLock;
 import io.jarnetes.base.probe.ProbeEvent;
 import io.jarnetes.console.store.HeapShare;
-import io.jarnetes.inspect.writes.Requests;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

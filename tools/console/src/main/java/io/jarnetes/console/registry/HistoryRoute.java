@@ -1,5 +1,9 @@
 package io.jarnetes.console.registry;
 
+import io.jarnetes.backup.salvage.SalvagedStore;
+import io.jarnetes.backup.values.KeyText;
+import io.jarnetes.backup.writes.Describer;
+import io.jarnetes.backup.writes.Write;
 import io.jarnetes.console.http.Call;
 import io.jarnetes.console.http.Feature;
 import io.jarnetes.console.http.Routes;
@@ -9,10 +13,6 @@ import io.jarnetes.console.store.State;
 import io.jarnetes.etcd.access.reader.KeyChange;
 import io.jarnetes.etcd.access.reader.Pair;
 import io.jarnetes.etcd.access.reader.StoreReader;
-import io.jarnetes.inspect.salvage.SalvagedStore;
-import io.jarnetes.inspect.values.KeyText;
-import io.jarnetes.inspect.writes.Describer;
-import io.jarnetes.inspect.writes.Write;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,11 +1,11 @@
 package io.jarnetes.console.registry;
 
+import io.jarnetes.backup.salvage.Marks;
+import io.jarnetes.backup.values.KeyText;
 import io.jarnetes.console.store.KeyTaker;
 import io.jarnetes.console.store.Term;
 import io.jarnetes.etcd.access.reader.Pair;
 import io.jarnetes.etcd.access.reader.StoreReader;
-import io.jarnetes.inspect.salvage.Marks;
-import io.jarnetes.inspect.values.KeyText;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;

@@ -1,12 +1,12 @@
 package io.jarnetes.console.registry;
 
+import io.jarnetes.backup.values.KeyText;
 import io.jarnetes.console.http.Call;
 import io.jarnetes.console.http.ConsoleException;
 import io.jarnetes.console.http.ConsoleException.Code;
 import io.jarnetes.console.http.Routes;
 import io.jarnetes.console.store.Follower;
 import io.jarnetes.etcd.access.reader.ReadException;
-import io.jarnetes.inspect.values.KeyText;
 
 /** What the routes of this package share: their parameters, and the errors of reads. */
 final class Reads {

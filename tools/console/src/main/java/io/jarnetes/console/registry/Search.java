@@ -1,14 +1,14 @@
 package io.jarnetes.console.registry;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
+import io.jarnetes.backup.registry.Registry;
+import io.jarnetes.backup.values.Prefixes;
+import io.jarnetes.backup.values.RegistryNames;
 import io.jarnetes.console.store.Mirror;
 import io.jarnetes.console.store.State;
 import io.jarnetes.console.store.Term;
 import io.jarnetes.etcd.access.reader.ReadException;
 import io.jarnetes.etcd.access.reader.StoreReader;
-import io.jarnetes.inspect.registry.Registry;
-import io.jarnetes.inspect.values.Prefixes;
-import io.jarnetes.inspect.values.RegistryNames;
 import java.util.List;
 
 /**

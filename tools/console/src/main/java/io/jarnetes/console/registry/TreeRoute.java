@@ -1,5 +1,7 @@
 package io.jarnetes.console.registry;
 
+import io.jarnetes.backup.salvage.SalvagedStore;
+import io.jarnetes.backup.values.KeyText;
 import io.jarnetes.console.http.Call;
 import io.jarnetes.console.http.ConsoleException;
 import io.jarnetes.console.http.ConsoleException.Code;
@@ -10,8 +12,6 @@ import io.jarnetes.console.store.Mirror;
 import io.jarnetes.console.store.State;
 import io.jarnetes.console.store.Term;
 import io.jarnetes.etcd.access.reader.StoreReader;
-import io.jarnetes.inspect.salvage.SalvagedStore;
-import io.jarnetes.inspect.values.KeyText;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,11 @@
 package io.jarnetes.console.registry;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
+import io.jarnetes.backup.salvage.SalvagedStore;
+import io.jarnetes.backup.usage.Usage;
+import io.jarnetes.backup.usage.UsageMeter;
+import io.jarnetes.backup.values.Prefixes;
+import io.jarnetes.backup.values.RegistryNames;
 import io.jarnetes.console.http.Call;
 import io.jarnetes.console.http.Feature;
 import io.jarnetes.console.http.Routes;
@@ -9,11 +14,6 @@ import io.jarnetes.console.store.HeapShare;
 import io.jarnetes.console.store.Mirror;
 import io.jarnetes.etcd.access.reader.SnapshotReader;
 import io.jarnetes.etcd.access.reader.StoreReader;
-import io.jarnetes.inspect.salvage.SalvagedStore;
-import io.jarnetes.inspect.usage.Usage;
-import io.jarnetes.inspect.usage.UsageMeter;
-import io.jarnetes.inspect.values.Prefixes;
-import io.jarnetes.inspect.values.RegistryNames;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -1,11 +1,11 @@
 package io.jarnetes.console.ripple;
 
+import io.jarnetes.backup.writes.Write;
 import io.jarnetes.console.http.Call;
 import io.jarnetes.console.http.Feature;
 import io.jarnetes.console.http.Routes;
 import io.jarnetes.console.store.Commands;
 import io.jarnetes.console.store.Mirror;
-import io.jarnetes.inspect.writes.Write;
 import java.util.List;
 
 /** Answers from the journal alone, so it works while etcd is away. */

@@ -1,8 +1,8 @@
 package io.jarnetes.console.ripple;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.jarnetes.inspect.writes.Author;
-import io.jarnetes.inspect.writes.Write;
+import io.jarnetes.backup.writes.Author;
+import io.jarnetes.backup.writes.Write;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.jarnetes.console.store;
 
-import io.jarnetes.inspect.values.KeyText;
+import io.jarnetes.backup.values.KeyText;
 import io.jarnetes.text.Shell;
 import java.util.List;
 import java.util.stream.Collectors;

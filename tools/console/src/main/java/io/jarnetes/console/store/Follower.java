@@ -1,5 +1,7 @@
 package io.jarnetes.console.store;
 
+import io.jarnetes.backup.salvage.SalvagedStore;
+import io.jarnetes.backup.writes.Describer;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.console.store.Journal.Entry;
 import io.jarnetes.etcd.access.reader.KeyChange;
@@ -9,8 +11,6 @@ import io.jarnetes.etcd.access.reader.ReadException.Reason;
 import io.jarnetes.etcd.access.reader.StoreReader;
 import io.jarnetes.etcd.access.reader.StoreReader.Changes;
 import io.jarnetes.etcd.access.reader.StoreReader.Position;
-import io.jarnetes.inspect.salvage.SalvagedStore;
-import io.jarnetes.inspect.writes.Describer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package io.jarnetes.console.store;
 
+import io.jarnetes.backup.writes.Requests;
+import io.jarnetes.backup.writes.Write;
 import io.jarnetes.etcd.access.reader.KeyChange;
-import io.jarnetes.inspect.writes.Requests;
-import io.jarnetes.inspect.writes.Write;
 import java.util.ArrayDeque;
 import java.util.Deque;
 

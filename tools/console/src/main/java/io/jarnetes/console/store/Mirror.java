@@ -1,13 +1,13 @@
 package io.jarnetes.console.store;
 
+import io.jarnetes.backup.writes.Requests;
+import io.jarnetes.backup.writes.Write;
 import io.jarnetes.base.Load;
 import io.jarnetes.console.http.ConsoleException;
 import io.jarnetes.console.http.ConsoleException.Code;
 import io.jarnetes.console.store.Journal.Entry;
 import io.jarnetes.etcd.access.reader.KeyChange;
 import io.jarnetes.etcd.access.reader.Pair;
-import io.jarnetes.inspect.writes.Requests;
-import io.jarnetes.inspect.writes.Write;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

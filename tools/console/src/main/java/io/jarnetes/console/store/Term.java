@@ -1,7 +1,7 @@
 package io.jarnetes.console.store;
 
-import io.jarnetes.inspect.values.KeyText;
-import io.jarnetes.inspect.values.RegistryNames;
+import io.jarnetes.backup.values.KeyText;
+import io.jarnetes.backup.values.RegistryNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

@@ -2,10 +2,10 @@ package io.jarnetes.console.ripple;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.inspect.values.Ref;
-import io.jarnetes.inspect.writes.Author;
-import io.jarnetes.inspect.writes.Requests.Command;
-import io.jarnetes.inspect.writes.Write;
+import io.jarnetes.backup.values.Ref;
+import io.jarnetes.backup.writes.Author;
+import io.jarnetes.backup.writes.Requests.Command;
+import io.jarnetes.backup.writes.Write;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.inspect.values.KeyText;
+import io.jarnetes.backup.values.KeyText;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;

@@ -2,11 +2,11 @@ package io.jarnetes.console.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.backup.writes.Author;
+import io.jarnetes.backup.writes.Requests.Command;
+import io.jarnetes.backup.writes.Write;
 import io.jarnetes.etcd.access.reader.KeyChange;
 import io.jarnetes.etcd.access.reader.Pair;
-import io.jarnetes.inspect.writes.Author;
-import io.jarnetes.inspect.writes.Requests.Command;
-import io.jarnetes.inspect.writes.Write;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

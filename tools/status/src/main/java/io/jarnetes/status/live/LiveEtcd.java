@@ -1,6 +1,7 @@
 package io.jarnetes.status.live;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
+import io.jarnetes.backup.snapshot.DataSources;
 import io.jarnetes.base.output.Sentence;
 import io.jarnetes.cluster.advice.DataSource;
 import io.jarnetes.cluster.components.CommandLines;
@@ -24,7 +25,6 @@ import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.etcd.access.client.ClientException;
 import io.jarnetes.etcd.access.reader.MemberReader;
 import io.jarnetes.etcd.access.reader.MemberReader.Status;
-import io.jarnetes.inspect.snapshot.DataSources;
 import io.jarnetes.status.EtcdFacts;
 import io.jarnetes.text.pem.TlsException;
 import java.io.IOException;

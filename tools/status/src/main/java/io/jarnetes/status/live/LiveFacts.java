@@ -1,10 +1,10 @@
 package io.jarnetes.status.live;
 
+import io.jarnetes.backup.snapshot.DataSources;
 import io.jarnetes.cluster.directory.MemberData;
 import io.jarnetes.cluster.directory.Policy;
 import io.jarnetes.cluster.directory.Prompt;
 import io.jarnetes.cluster.observe.Observer;
-import io.jarnetes.inspect.snapshot.DataSources;
 import io.jarnetes.kubemodel.GoJson;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.JsonText;

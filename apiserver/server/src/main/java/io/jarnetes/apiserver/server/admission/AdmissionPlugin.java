@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.admission;
 
-import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.server.lookup.Listers;
 
 /**

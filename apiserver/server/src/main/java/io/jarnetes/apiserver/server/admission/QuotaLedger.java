@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.admission;
 
-import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import java.util.function.UnaryOperator;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.admission;
 
-import io.jarnetes.apiserver.server.tree.Semantic;
+import io.jarnetes.apiserver.json.tree.Semantic;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package io.jarnetes.apiserver.server.aggregation;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
 import io.jarnetes.apiserver.server.endpoints.request.Forwarding;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.reviews.SimulatedServerException;
 import io.jarnetes.net.proxy.ReverseProxy;
 import io.jarnetes.net.server.ResponseWriter;

@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.audit;
 
-import io.jarnetes.apiserver.server.errors.Aggregate;
-import io.jarnetes.apiserver.server.errors.FieldError;
+import io.jarnetes.apiserver.formats.errors.Aggregate;
+import io.jarnetes.apiserver.formats.errors.FieldError;
 import io.jarnetes.base.FieldTypes;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.yaml.Yaml;

@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.authentication;
 
-import io.jarnetes.apiserver.server.errors.Aggregate;
+import io.jarnetes.apiserver.formats.errors.Aggregate;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -1,12 +1,12 @@
 package io.jarnetes.apiserver.server.authorization;
 
+import io.jarnetes.apiserver.formats.errors.Aggregate;
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.json.tree.Meta;
+import io.jarnetes.apiserver.json.tree.Semantic;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
-import io.jarnetes.apiserver.server.errors.Aggregate;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.WriteGuard;
-import io.jarnetes.apiserver.server.tree.Meta;
-import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.jarnetes.apiserver.server.authorization;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.ApiStatus;
+import io.jarnetes.apiserver.formats.errors.StatusDetails;
 import io.jarnetes.apiserver.schema.GroupResource;
-import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.ApiStatus;
-import io.jarnetes.apiserver.server.errors.StatusDetails;
 import io.jarnetes.text.GoQuote;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.jarnetes.apiserver.server.authorization;
 
+import io.jarnetes.apiserver.formats.errors.Aggregate;
+import io.jarnetes.apiserver.formats.errors.FieldError;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
-import io.jarnetes.apiserver.server.errors.Aggregate;
-import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.registry.validation.DomainPaths;
 import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;

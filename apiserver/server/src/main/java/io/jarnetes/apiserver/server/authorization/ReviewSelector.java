@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.authorization;
 
-import io.jarnetes.apiserver.server.errors.FieldError;
-import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.formats.errors.FieldError;
+import io.jarnetes.apiserver.formats.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.selectors.FieldSelector;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;

@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.authorization;
 
+import io.jarnetes.apiserver.formats.errors.Aggregate;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
-import io.jarnetes.apiserver.server.errors.Aggregate;
 import java.util.ArrayList;
 import java.util.List;
 

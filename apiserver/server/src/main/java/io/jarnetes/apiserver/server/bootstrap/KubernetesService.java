@@ -2,9 +2,9 @@ package io.jarnetes.apiserver.server.bootstrap;
 
 import static io.jarnetes.apiserver.server.bootstrap.SystemObjects.NETWORKING;
 
-import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.json.tree.Meta;
 import io.jarnetes.apiserver.server.registry.RequestContext;
-import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.AddressRange;
 import java.math.BigInteger;

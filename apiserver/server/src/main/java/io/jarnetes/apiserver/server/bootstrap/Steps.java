@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.bootstrap;
 
-import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.server.storage.UnreadableValueException;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import io.jarnetes.base.Rhythm;

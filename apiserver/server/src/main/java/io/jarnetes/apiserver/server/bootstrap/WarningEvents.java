@@ -1,10 +1,10 @@
 package io.jarnetes.apiserver.server.bootstrap;
 
-import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.json.tree.Meta;
 import io.jarnetes.apiserver.server.informers.Informer;
 import io.jarnetes.apiserver.server.registry.Environment;
 import io.jarnetes.apiserver.server.registry.core.services.ServiceRepair;
-import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubemodel.Trees;
 import java.time.Clock;

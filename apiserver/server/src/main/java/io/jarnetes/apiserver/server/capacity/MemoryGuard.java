@@ -1,11 +1,11 @@
 package io.jarnetes.apiserver.server.capacity;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.AdmissionPlugin;
 import io.jarnetes.apiserver.server.admission.Operation;
 import io.jarnetes.apiserver.server.capacity.HeapGauge.Level;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.storage.Storage;
 import io.jarnetes.base.Heap;
 import io.jarnetes.base.Supervisor;

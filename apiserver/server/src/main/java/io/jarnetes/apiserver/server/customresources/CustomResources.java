@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.customresources;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.schema.GroupVersion;
 import io.jarnetes.apiserver.schema.GroupVersionKind;
@@ -12,7 +13,6 @@ import io.jarnetes.apiserver.server.customresources.schema.EmbeddedObjects;
 import io.jarnetes.apiserver.server.customresources.schema.SchemaDefaults;
 import io.jarnetes.apiserver.server.customresources.schema.StructuralSchema;
 import io.jarnetes.apiserver.server.endpoints.encoding.TablePrinter;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.informers.Informer;
 import io.jarnetes.apiserver.server.openapi.OpenApiDocuments;
 import io.jarnetes.apiserver.server.openapi.OpenApiV2;

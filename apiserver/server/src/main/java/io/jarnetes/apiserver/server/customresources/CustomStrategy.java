@@ -1,16 +1,16 @@
 package io.jarnetes.apiserver.server.customresources;
 
+import io.jarnetes.apiserver.formats.errors.FieldError;
+import io.jarnetes.apiserver.formats.errors.FieldErrors;
+import io.jarnetes.apiserver.json.tree.Meta;
 import io.jarnetes.apiserver.server.customresources.schema.EmbeddedObjects;
 import io.jarnetes.apiserver.server.customresources.schema.ListItems;
 import io.jarnetes.apiserver.server.customresources.schema.RuleCheck;
 import io.jarnetes.apiserver.server.customresources.schema.SchemaValidation;
 import io.jarnetes.apiserver.server.customresources.schema.StructuralSchema;
-import io.jarnetes.apiserver.server.errors.FieldError;
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.validation.Field;
-import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.GoQuote;
 import java.util.List;

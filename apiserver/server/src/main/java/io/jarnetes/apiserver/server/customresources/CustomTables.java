@@ -2,18 +2,18 @@ package io.jarnetes.apiserver.server.customresources;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.jarnetes.apiserver.json.jsonpath.JsonPath;
+import io.jarnetes.apiserver.json.jsonpath.JsonPathException;
+import io.jarnetes.apiserver.json.tree.GoText;
 import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.schema.codec.DecodeException;
 import io.jarnetes.apiserver.schema.codec.GoTime;
 import io.jarnetes.apiserver.server.customresources.CustomVersion.PrinterColumn;
 import io.jarnetes.apiserver.server.endpoints.encoding.TablePrinter;
-import io.jarnetes.apiserver.server.jsonpath.JsonPath;
-import io.jarnetes.apiserver.server.jsonpath.JsonPathException;
 import io.jarnetes.apiserver.server.printers.Column;
 import io.jarnetes.apiserver.server.printers.HumanDuration;
 import io.jarnetes.apiserver.server.printers.IncludeObject;
 import io.jarnetes.apiserver.server.printers.Tables;
-import io.jarnetes.apiserver.server.tree.GoText;
 import io.jarnetes.kubemodel.GoJson;
 import java.time.InstantSource;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.jarnetes.apiserver.server.customresources;
 
+import io.jarnetes.apiserver.formats.errors.FieldErrors;
 import io.jarnetes.apiserver.server.customresources.schema.EmbeddedObjects;
 import io.jarnetes.apiserver.server.customresources.schema.Pruning;
 import io.jarnetes.apiserver.server.customresources.schema.StructuralSchema;
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.generic.ScaleStore;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;

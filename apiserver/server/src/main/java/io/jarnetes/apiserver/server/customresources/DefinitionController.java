@@ -1,11 +1,11 @@
 package io.jarnetes.apiserver.server.customresources;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.json.tree.Meta;
 import io.jarnetes.apiserver.schema.GroupResource;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.informers.Informer;
 import io.jarnetes.apiserver.server.registry.Environment;
 import io.jarnetes.apiserver.server.storage.StoredObject;
-import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubemodel.Trees;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package io.jarnetes.apiserver.server.customresources;
 
+import io.jarnetes.apiserver.formats.errors.Aggregate;
+import io.jarnetes.apiserver.json.tree.Meta;
 import io.jarnetes.apiserver.server.customresources.schema.StructuralSchema;
-import io.jarnetes.apiserver.server.errors.Aggregate;
 import io.jarnetes.apiserver.server.registry.apiextensions.ApiApproval;
-import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import java.util.Collection;
 import java.util.HashSet;

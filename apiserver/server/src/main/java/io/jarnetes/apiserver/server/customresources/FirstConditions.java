@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.customresources;
 
-import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.json.tree.Meta;
 import io.jarnetes.apiserver.server.registry.ListOptions;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Store;
@@ -8,7 +9,6 @@ import io.jarnetes.apiserver.server.registry.WriteGuard;
 import io.jarnetes.apiserver.server.storage.ObjectWatch;
 import io.jarnetes.apiserver.server.storage.WatchEvent;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
-import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.base.log.Log;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,14 +1,14 @@
 package io.jarnetes.apiserver.server.customresources;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.json.tree.Meta;
 import io.jarnetes.apiserver.schema.ApiGroup;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.informers.Informer;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
 import io.jarnetes.apiserver.server.registry.DeleteOptions;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Store;
-import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.base.Supervisor;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.base.metrics.Metrics;

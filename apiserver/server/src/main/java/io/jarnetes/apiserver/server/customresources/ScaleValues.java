@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.customresources;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
-import io.jarnetes.apiserver.server.tree.GoText;
+import io.jarnetes.apiserver.formats.errors.FieldErrors;
+import io.jarnetes.apiserver.json.tree.GoText;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;

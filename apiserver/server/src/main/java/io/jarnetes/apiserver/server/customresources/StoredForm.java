@@ -1,11 +1,11 @@
 package io.jarnetes.apiserver.server.customresources;
 
+import io.jarnetes.apiserver.json.tree.Meta;
 import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.server.customresources.schema.EmbeddedObjects;
 import io.jarnetes.apiserver.server.customresources.schema.Pruning;
 import io.jarnetes.apiserver.server.customresources.schema.SchemaDefaults;
 import io.jarnetes.apiserver.server.storage.codec.VersionConverter;
-import io.jarnetes.apiserver.server.tree.Meta;
 import tools.jackson.databind.node.ObjectNode;
 
 /**

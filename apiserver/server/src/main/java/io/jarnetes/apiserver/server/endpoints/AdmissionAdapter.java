@@ -1,12 +1,12 @@
 package io.jarnetes.apiserver.server.endpoints;
 
+import io.jarnetes.apiserver.json.tree.Meta;
 import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.AdmissionChain;
 import io.jarnetes.apiserver.server.admission.Operation;
 import io.jarnetes.apiserver.server.endpoints.request.RequestInfo;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
 import io.jarnetes.apiserver.server.registry.RequestContext;
-import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;

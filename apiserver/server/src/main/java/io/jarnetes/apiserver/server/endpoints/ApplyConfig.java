@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.endpoints;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.schema.codec.GoNumbers;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.base.yaml.Yaml;
 import io.jarnetes.base.yaml.YamlException;
 import io.jarnetes.kubemodel.Trees;

@@ -1,8 +1,8 @@
 package io.jarnetes.apiserver.server.endpoints;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.schema.codec.ValueCount;
 import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
-import io.jarnetes.apiserver.server.errors.ApiException;
 
 /** Limits the values in the body of a request. */
 final class BodyValues {

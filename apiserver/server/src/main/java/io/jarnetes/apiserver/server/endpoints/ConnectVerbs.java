@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.endpoints;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.schema.Subresource;
@@ -14,7 +15,6 @@ import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
 import io.jarnetes.apiserver.server.endpoints.request.Query;
 import io.jarnetes.apiserver.server.endpoints.request.RequestInfo;
-import io.jarnetes.apiserver.server.errors.ApiException;
 
 /** log, exec, attach, portforward and proxy. */
 final class ConnectVerbs {

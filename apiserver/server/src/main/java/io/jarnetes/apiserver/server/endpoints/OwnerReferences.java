@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.endpoints;
 
-import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.apiserver.json.tree.Meta;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

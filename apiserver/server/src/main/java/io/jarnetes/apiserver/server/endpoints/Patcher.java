@@ -41,7 +41,7 @@ public interface Patcher {
 
     /**
      * @param current in the definition's version; isn't changed
-     * @throws io.jarnetes.apiserver.server.errors.ApiException when the patch is malformed or
+     * @throws io.jarnetes.apiserver.formats.errors.ApiException when the patch is malformed or
      *     doesn't fit the object
      */
     Patched patch(Type type, byte[] patch, ObjectNode current, ResourceDefinition definition);

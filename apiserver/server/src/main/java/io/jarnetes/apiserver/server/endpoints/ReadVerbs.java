@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.endpoints;
 
-import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.server.registry.ListOptions;
 import io.jarnetes.apiserver.server.registry.selectors.FieldSelector;
 import io.jarnetes.apiserver.server.storage.StoredObject;

@@ -1,5 +1,7 @@
 package io.jarnetes.apiserver.server.endpoints;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.FieldError;
 import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.server.endpoints.encoding.Encoder;
 import io.jarnetes.apiserver.server.endpoints.encoding.Versions;
@@ -7,8 +9,6 @@ import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
 import io.jarnetes.apiserver.server.endpoints.request.Query;
 import io.jarnetes.apiserver.server.endpoints.request.RequestInfo;
-import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.registry.FieldValidation;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Store;
@@ -81,7 +81,7 @@ record ResourceCall(
     /**
      * @param kind of the options, {@code CreateOptions} and the like, for error messages
      * @param errors found in options that only this kind of write has
-     * @throws io.jarnetes.apiserver.server.errors.ApiException 422 for invalid options
+     * @throws io.jarnetes.apiserver.formats.errors.ApiException 422 for invalid options
      */
     RequestContext writeContext(String kind, List<FieldError> errors) {
         Query query = query();

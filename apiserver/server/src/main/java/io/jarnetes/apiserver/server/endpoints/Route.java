@@ -1,10 +1,10 @@
 package io.jarnetes.apiserver.server.endpoints;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.schema.Subresource;
 import io.jarnetes.apiserver.server.endpoints.request.RequestInfo;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import java.util.List;
 
 /**

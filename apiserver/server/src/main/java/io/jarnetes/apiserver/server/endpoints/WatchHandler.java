@@ -1,11 +1,11 @@
 package io.jarnetes.apiserver.server.endpoints;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.ApiStatus;
 import io.jarnetes.apiserver.schema.codec.MediaType;
 import io.jarnetes.apiserver.server.endpoints.encoding.Encoder;
 import io.jarnetes.apiserver.server.endpoints.encoding.WatchFrames;
 import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
-import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.ApiStatus;
 import io.jarnetes.apiserver.server.registry.ListOptions;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Store;

@@ -1,8 +1,8 @@
 package io.jarnetes.apiserver.server.endpoints;
 
-import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.json.tree.Meta;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
-import io.jarnetes.apiserver.server.tree.Meta;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;

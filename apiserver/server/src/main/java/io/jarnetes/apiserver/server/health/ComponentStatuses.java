@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.health;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.schema.GroupResource;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.registry.ListOptions;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Store;

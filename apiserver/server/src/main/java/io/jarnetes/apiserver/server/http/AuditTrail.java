@@ -1,10 +1,10 @@
 package io.jarnetes.apiserver.server.http;
 
+import io.jarnetes.apiserver.formats.errors.ApiStatus;
 import io.jarnetes.apiserver.server.audit.AuditPolicy.Level;
 import io.jarnetes.apiserver.server.audit.AuditPolicy.Verdict;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.authorization.Attributes;
-import io.jarnetes.apiserver.server.errors.ApiStatus;
 import io.jarnetes.kubemodel.Trees;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.time.Instant;

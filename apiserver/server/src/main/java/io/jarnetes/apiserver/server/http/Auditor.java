@@ -1,12 +1,12 @@
 package io.jarnetes.apiserver.server.http;
 
+import io.jarnetes.apiserver.formats.errors.ApiStatus;
 import io.jarnetes.apiserver.server.audit.AuditEvent;
 import io.jarnetes.apiserver.server.audit.AuditMetrics;
 import io.jarnetes.apiserver.server.audit.AuditPolicy;
 import io.jarnetes.apiserver.server.audit.AuditSink;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.authorization.Attributes;
-import io.jarnetes.apiserver.server.errors.ApiStatus;
 import io.jarnetes.kubemodel.GoJson;
 import java.time.Clock;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.http;
 
-import io.jarnetes.apiserver.server.regexp.GoRegexp;
+import io.jarnetes.apiserver.formats.regexp.GoRegexp;
 import java.util.List;
 
 /**

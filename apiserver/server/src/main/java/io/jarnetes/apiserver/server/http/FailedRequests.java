@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.http;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.server.endpoints.request.Pretty;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.http.answers.Answers;
 import io.jarnetes.apiserver.server.http.answers.StatusEncoder;
 import io.jarnetes.base.log.Log;

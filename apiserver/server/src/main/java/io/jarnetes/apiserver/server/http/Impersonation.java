@@ -1,11 +1,11 @@
 package io.jarnetes.apiserver.server.http;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.authorization.Attributes;
 import io.jarnetes.apiserver.server.authorization.Authorizer;
 import io.jarnetes.apiserver.server.authorization.ImpersonationCheck;
 import io.jarnetes.apiserver.server.authorization.ImpersonationMode;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.net.UserHeaders;
 import io.jarnetes.text.GoQuote;
 import io.jarnetes.text.Utf8;

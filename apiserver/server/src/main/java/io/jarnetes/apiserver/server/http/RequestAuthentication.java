@@ -1,11 +1,11 @@
 package io.jarnetes.apiserver.server.http;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.server.authentication.Authentication;
 import io.jarnetes.apiserver.server.authentication.AuthenticationException;
 import io.jarnetes.apiserver.server.authentication.AuthenticationRequest;
 import io.jarnetes.apiserver.server.authentication.Authenticator;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.base.log.Log;
 import java.util.List;
 import java.util.Locale;

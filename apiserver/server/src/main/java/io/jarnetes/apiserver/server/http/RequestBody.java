@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.http;
 
-import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.server.http.memory.Holder;
 import io.jarnetes.apiserver.server.http.memory.Reservations;
 import io.jarnetes.apiserver.server.http.memory.ServerMemory;

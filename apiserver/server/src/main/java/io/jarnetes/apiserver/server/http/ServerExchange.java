@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.http;
 
+import io.jarnetes.apiserver.formats.errors.ApiStatus;
 import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
-import io.jarnetes.apiserver.server.errors.ApiStatus;
 import io.jarnetes.apiserver.server.http.memory.Holder;
 import io.jarnetes.apiserver.server.http.memory.Outbox;
 import io.jarnetes.apiserver.server.http.memory.ServerMemory;

@@ -1,8 +1,8 @@
 package io.jarnetes.apiserver.server.lab;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.ApiStatus;
 import io.jarnetes.apiserver.server.endpoints.request.RequestInfo;
-import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.ApiStatus;
 import io.jarnetes.base.probe.RequestNotes;
 import io.jarnetes.base.probe.RequestNotes.Kind;
 import io.jarnetes.base.probe.RequestNotes.Note;

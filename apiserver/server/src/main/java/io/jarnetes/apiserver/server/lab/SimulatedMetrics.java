@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.lab;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.schema.ApiGroup;
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.schema.GroupVersion;
@@ -12,7 +13,6 @@ import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
 import io.jarnetes.apiserver.server.endpoints.request.Query;
 import io.jarnetes.apiserver.server.endpoints.request.RequestInfo;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.nodes.NodeRoutes;
 import io.jarnetes.apiserver.server.options.AddonNames;
 import io.jarnetes.apiserver.server.registry.ListOptions;

@@ -1,8 +1,8 @@
 package io.jarnetes.apiserver.server.listers;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.server.admission.QuotaLedger;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.RequestContext;

@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.nodes;
 
-import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.simulated.WorkerAdvice;

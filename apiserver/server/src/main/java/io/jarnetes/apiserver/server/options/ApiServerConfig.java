@@ -1,12 +1,12 @@
 package io.jarnetes.apiserver.server.options;
 
+import io.jarnetes.apiserver.formats.regexp.GoRegexp;
 import io.jarnetes.apiserver.server.audit.BufferedSink;
 import io.jarnetes.apiserver.server.authentication.FrontProxyAuthenticator;
 import io.jarnetes.apiserver.server.authentication.jwt.JwtSettings;
 import io.jarnetes.apiserver.server.authorization.modes.AuthorizerFile;
 import io.jarnetes.apiserver.server.health.ComponentPorts;
 import io.jarnetes.apiserver.server.nodes.KubeletConfig;
-import io.jarnetes.apiserver.server.regexp.GoRegexp;
 import io.jarnetes.base.log.RotatedFile;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.net.proxy.ReverseProxy;

@@ -1,8 +1,8 @@
 package io.jarnetes.apiserver.server.options;
 
+import io.jarnetes.apiserver.formats.errors.Aggregate;
 import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.server.admission.plugins.AdmissionPlugins;
-import io.jarnetes.apiserver.server.errors.Aggregate;
 import io.jarnetes.apiserver.server.health.ComponentPorts;
 import io.jarnetes.apiserver.server.http.HttpServer;
 import io.jarnetes.apiserver.server.registry.builtin.Declarations;

@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.options;
 
-import io.jarnetes.apiserver.server.regexp.GoRegexp;
-import io.jarnetes.apiserver.server.regexp.RegexpException;
+import io.jarnetes.apiserver.formats.regexp.GoRegexp;
+import io.jarnetes.apiserver.formats.regexp.RegexpException;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.flags.Flags;
 import java.time.Duration;

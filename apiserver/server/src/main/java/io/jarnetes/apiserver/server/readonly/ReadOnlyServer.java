@@ -2,6 +2,8 @@ package io.jarnetes.apiserver.server.readonly;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.ApiStatus;
 import io.jarnetes.apiserver.server.admission.AdmissionChain;
 import io.jarnetes.apiserver.server.authentication.Authentication;
 import io.jarnetes.apiserver.server.authentication.BearerAuthenticator;
@@ -18,8 +20,6 @@ import io.jarnetes.apiserver.server.endpoints.encoding.PrinterTables;
 import io.jarnetes.apiserver.server.endpoints.request.ApiHandler;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.RequestInfo;
-import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.ApiStatus;
 import io.jarnetes.apiserver.server.health.HealthCheck;
 import io.jarnetes.apiserver.server.health.HealthHandler;
 import io.jarnetes.apiserver.server.http.Deadlines;

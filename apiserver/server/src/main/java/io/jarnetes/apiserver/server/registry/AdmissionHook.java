@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.registry;
 
-import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 

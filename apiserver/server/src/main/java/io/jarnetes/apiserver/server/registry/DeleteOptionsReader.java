@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.registry;
 
-import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.FieldError;
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.FieldError;
 import io.jarnetes.apiserver.server.registry.DeleteOptions.Propagation;
 import java.util.ArrayList;
 import java.util.List;

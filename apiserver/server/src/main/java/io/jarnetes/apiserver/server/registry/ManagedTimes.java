@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.registry;
 
-import io.jarnetes.apiserver.server.tree.Meta;
-import io.jarnetes.apiserver.server.tree.Semantic;
+import io.jarnetes.apiserver.json.tree.Meta;
+import io.jarnetes.apiserver.json.tree.Semantic;
 import io.jarnetes.kubemodel.Trees;
 import java.util.HashSet;
 import java.util.Set;

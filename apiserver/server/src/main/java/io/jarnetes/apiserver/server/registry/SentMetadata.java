@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.registry;
 
-import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.json.tree.Meta;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -1,9 +1,9 @@
 package io.jarnetes.apiserver.server.registry;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.FieldErrors;
+import io.jarnetes.apiserver.json.tree.Meta;
 import io.jarnetes.apiserver.schema.GroupResource;
-import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.FieldErrors;
-import io.jarnetes.apiserver.server.tree.Meta;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 

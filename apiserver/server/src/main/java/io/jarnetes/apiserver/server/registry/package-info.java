@@ -21,5 +21,5 @@
 @NullMarked
 package io.jarnetes.apiserver.server.registry;
 
-import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import org.jspecify.annotations.NullMarked;

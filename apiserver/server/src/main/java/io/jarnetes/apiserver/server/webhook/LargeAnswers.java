@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.webhook;
 
-import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;

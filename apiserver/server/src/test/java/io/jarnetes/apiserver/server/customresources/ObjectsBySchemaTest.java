@@ -2,6 +2,8 @@ package io.jarnetes.apiserver.server.customresources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.apiserver.formats.errors.FieldError;
+import io.jarnetes.apiserver.formats.errors.FieldErrors;
 import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.server.customresources.schema.EmbeddedObjects;
@@ -10,8 +12,6 @@ import io.jarnetes.apiserver.server.customresources.schema.Pruning;
 import io.jarnetes.apiserver.server.customresources.schema.SchemaDefaults;
 import io.jarnetes.apiserver.server.customresources.schema.SchemaValidation;
 import io.jarnetes.apiserver.server.customresources.schema.StructuralSchema;
-import io.jarnetes.apiserver.server.errors.FieldError;
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

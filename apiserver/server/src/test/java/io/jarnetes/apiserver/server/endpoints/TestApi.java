@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.endpoints;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.schema.ResourceTable;
 import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
@@ -14,7 +15,6 @@ import io.jarnetes.apiserver.server.endpoints.encoding.PrinterTables;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.Headers;
 import io.jarnetes.apiserver.server.endpoints.request.RequestInfoResolver;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.listers.RegistryListers;
 import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.apiserver.server.nodes.TestNodes;

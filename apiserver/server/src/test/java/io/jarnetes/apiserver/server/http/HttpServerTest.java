@@ -2,8 +2,8 @@ package io.jarnetes.apiserver.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.server.TestIdentity;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.http.answers.Answers;
 import io.jarnetes.base.tls.Tls;
 import io.jarnetes.tests.support.Eventually;

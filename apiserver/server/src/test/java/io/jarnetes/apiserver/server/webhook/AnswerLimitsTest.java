@@ -3,7 +3,7 @@ package io.jarnetes.apiserver.server.webhook;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -3,8 +3,8 @@ package io.jarnetes.tests.kubernetes.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.backup.files.Backup;
 import io.jarnetes.base.Invocation;
-import io.jarnetes.inspect.backup.Backup;
 import io.jarnetes.tests.kubernetes.comparison.UpstreamProcess;
 import io.jarnetes.tests.support.TestPorts;
 import io.jarnetes.tests.support.Tools;

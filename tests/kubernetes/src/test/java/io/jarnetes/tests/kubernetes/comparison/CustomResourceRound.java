@@ -3,9 +3,9 @@ package io.jarnetes.tests.kubernetes.comparison;
 import static io.jarnetes.tests.kubernetes.comparison.RandomSchemas.DEFINITIONS;
 import static io.jarnetes.tests.kubernetes.comparison.RandomSchemas.GROUP;
 
+import io.jarnetes.apiserver.json.tree.Meta;
 import io.jarnetes.apiserver.server.ServedClient;
 import io.jarnetes.apiserver.server.ServedClient.Reply;
-import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import java.util.HashMap;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.jarnetes.tests.kubernetes.comparison;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.apiserver.formats.StringFormats;
 import io.jarnetes.apiserver.server.ServedClient.Reply;
-import io.jarnetes.apiserver.server.formats.StringFormats;
 import io.jarnetes.base.yaml.Yaml;
 import io.jarnetes.base.yaml.YamlException;
 import io.jarnetes.tests.support.Seeds;

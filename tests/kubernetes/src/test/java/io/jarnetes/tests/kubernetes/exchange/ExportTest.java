@@ -3,8 +3,8 @@ package io.jarnetes.tests.kubernetes.exchange;
 import static io.jarnetes.tests.kubernetes.exchange.MixedCluster.Maker.UPSTREAM;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.backup.export.Export;
 import io.jarnetes.base.Invocation;
-import io.jarnetes.inspect.export.Export;
 import io.jarnetes.launcher.cli.RegistryCommand;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.UpstreamPrograms;

@@ -2,9 +2,9 @@ package io.jarnetes.tests.kubernetes.up;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.backup.snapshot.SnapshotFile;
 import io.jarnetes.cluster.directory.MemberData;
 import io.jarnetes.cluster.directory.MemberFolders;
-import io.jarnetes.inspect.snapshot.SnapshotFile;
 import io.jarnetes.launcher.cli.LogsCommand;
 import io.jarnetes.launcher.cli.SnapshotCommand;
 import io.jarnetes.launcher.cli.UpCommand;

@@ -1,11 +1,11 @@
 package io.jarnetes.apiserver.server.admission.matching;
 
+import io.jarnetes.apiserver.cel.Budget;
+import io.jarnetes.apiserver.cel.ExpressionException;
+import io.jarnetes.apiserver.cel.Expressions;
+import io.jarnetes.apiserver.cel.program.Variables;
+import io.jarnetes.apiserver.formats.errors.Aggregate;
 import io.jarnetes.apiserver.server.authorization.Authorizer;
-import io.jarnetes.apiserver.server.cel.Budget;
-import io.jarnetes.apiserver.server.cel.ExpressionException;
-import io.jarnetes.apiserver.server.cel.Expressions;
-import io.jarnetes.apiserver.server.cel.program.Variables;
-import io.jarnetes.apiserver.server.errors.Aggregate;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.jarnetes.apiserver.server.admission.matching;
 
-import io.jarnetes.apiserver.server.cel.Budget;
-import io.jarnetes.apiserver.server.cel.Expression;
-import io.jarnetes.apiserver.server.cel.ExpressionException;
-import io.jarnetes.apiserver.server.cel.ExpressionException.Kind;
-import io.jarnetes.apiserver.server.cel.Expressions;
-import io.jarnetes.apiserver.server.cel.program.Variables;
-import io.jarnetes.apiserver.server.cel.types.DeclaredType;
-import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.cel.Budget;
+import io.jarnetes.apiserver.cel.Expression;
+import io.jarnetes.apiserver.cel.ExpressionException;
+import io.jarnetes.apiserver.cel.ExpressionException.Kind;
+import io.jarnetes.apiserver.cel.Expressions;
+import io.jarnetes.apiserver.cel.program.Variables;
+import io.jarnetes.apiserver.cel.types.DeclaredType;
+import io.jarnetes.apiserver.formats.errors.FieldErrors;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

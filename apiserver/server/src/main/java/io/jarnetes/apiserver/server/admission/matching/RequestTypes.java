@@ -1,16 +1,16 @@
 package io.jarnetes.apiserver.server.admission.matching;
 
-import static io.jarnetes.apiserver.server.cel.types.DeclaredType.BOOL;
-import static io.jarnetes.apiserver.server.cel.types.DeclaredType.DYN;
-import static io.jarnetes.apiserver.server.cel.types.DeclaredType.INT;
-import static io.jarnetes.apiserver.server.cel.types.DeclaredType.STRING;
-import static io.jarnetes.apiserver.server.cel.types.DeclaredType.TIMESTAMP;
-import static io.jarnetes.apiserver.server.cel.types.DeclaredType.list;
-import static io.jarnetes.apiserver.server.cel.types.DeclaredType.map;
-import static io.jarnetes.apiserver.server.cel.types.DeclaredType.object;
+import static io.jarnetes.apiserver.cel.types.DeclaredType.BOOL;
+import static io.jarnetes.apiserver.cel.types.DeclaredType.DYN;
+import static io.jarnetes.apiserver.cel.types.DeclaredType.INT;
+import static io.jarnetes.apiserver.cel.types.DeclaredType.STRING;
+import static io.jarnetes.apiserver.cel.types.DeclaredType.TIMESTAMP;
+import static io.jarnetes.apiserver.cel.types.DeclaredType.list;
+import static io.jarnetes.apiserver.cel.types.DeclaredType.map;
+import static io.jarnetes.apiserver.cel.types.DeclaredType.object;
 
-import io.jarnetes.apiserver.server.cel.functions.AuthorizerFunctions;
-import io.jarnetes.apiserver.server.cel.types.DeclaredType;
+import io.jarnetes.apiserver.cel.functions.AuthorizerFunctions;
+import io.jarnetes.apiserver.cel.types.DeclaredType;
 import java.util.HashMap;
 import java.util.Map;
 

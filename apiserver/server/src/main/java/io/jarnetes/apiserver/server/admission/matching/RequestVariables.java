@@ -1,13 +1,13 @@
 package io.jarnetes.apiserver.server.admission.matching;
 
+import io.jarnetes.apiserver.cel.functions.AuthorizerFunctions;
+import io.jarnetes.apiserver.cel.functions.Permissions;
+import io.jarnetes.apiserver.cel.program.Variables;
+import io.jarnetes.apiserver.cel.values.JsonValues;
+import io.jarnetes.apiserver.cel.values.LazyObject;
+import io.jarnetes.apiserver.cel.values.Null;
 import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.authorization.Authorizer;
-import io.jarnetes.apiserver.server.cel.functions.AuthorizerFunctions;
-import io.jarnetes.apiserver.server.cel.functions.Permissions;
-import io.jarnetes.apiserver.server.cel.program.Variables;
-import io.jarnetes.apiserver.server.cel.values.JsonValues;
-import io.jarnetes.apiserver.server.cel.values.LazyObject;
-import io.jarnetes.apiserver.server.cel.values.Null;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -1,10 +1,10 @@
 package io.jarnetes.apiserver.server.admission.matching;
 
+import io.jarnetes.apiserver.cel.functions.Permissions;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.authorization.Attributes;
 import io.jarnetes.apiserver.server.authorization.Authorizer;
 import io.jarnetes.apiserver.server.authorization.Decision;
-import io.jarnetes.apiserver.server.cel.functions.Permissions;
 import java.util.List;
 
 /** Passes the checks of CEL expressions on to the server's authorizer. */

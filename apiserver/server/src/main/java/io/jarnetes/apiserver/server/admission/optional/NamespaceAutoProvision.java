@@ -1,11 +1,11 @@
 package io.jarnetes.apiserver.server.admission.optional;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.AdmissionPlugin;
 import io.jarnetes.apiserver.server.admission.NamespaceCreator;
 import io.jarnetes.apiserver.server.admission.Operation;
 import io.jarnetes.apiserver.server.admission.plugins.Refusals;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.lookup.Listers;
 
 /** Creates the namespace of a new object if it doesn't exist. */

@@ -1,12 +1,12 @@
 package io.jarnetes.apiserver.server.admission.plugins;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.ApiStatus;
+import io.jarnetes.apiserver.formats.errors.StatusCause;
+import io.jarnetes.apiserver.formats.errors.StatusDetails;
 import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.AdmissionPlugin;
 import io.jarnetes.apiserver.server.admission.Operation;
-import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.ApiStatus;
-import io.jarnetes.apiserver.server.errors.StatusCause;
-import io.jarnetes.apiserver.server.errors.StatusDetails;
 import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.kubemodel.PodResources;
 import io.jarnetes.kubemodel.Quantity;

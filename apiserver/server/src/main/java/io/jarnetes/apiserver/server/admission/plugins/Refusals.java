@@ -1,8 +1,8 @@
 package io.jarnetes.apiserver.server.admission.plugins;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.kubemodel.Trees;
 
 /** The errors with which plugins refuse requests. */

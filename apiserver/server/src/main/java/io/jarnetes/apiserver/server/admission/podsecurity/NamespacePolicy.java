@@ -1,8 +1,8 @@
 package io.jarnetes.apiserver.server.admission.podsecurity;
 
+import io.jarnetes.apiserver.formats.errors.FieldError;
+import io.jarnetes.apiserver.formats.errors.FieldErrors;
 import io.jarnetes.apiserver.server.admission.podsecurity.Standard.Level;
-import io.jarnetes.apiserver.server.errors.FieldError;
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;

@@ -1,12 +1,12 @@
 package io.jarnetes.apiserver.server.admission.podsecurity;
 
+import io.jarnetes.apiserver.formats.errors.Aggregate;
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.AdmissionPlugin;
 import io.jarnetes.apiserver.server.admission.Operation;
 import io.jarnetes.apiserver.server.admission.podsecurity.Standard.Level;
-import io.jarnetes.apiserver.server.errors.Aggregate;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.kubemodel.Trees;
 import java.util.Iterator;

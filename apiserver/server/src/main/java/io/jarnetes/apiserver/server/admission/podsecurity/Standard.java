@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.admission.podsecurity;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.formats.errors.FieldErrors;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;

@@ -1,11 +1,11 @@
 package io.jarnetes.apiserver.server.admission.policies;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.ApiStatus;
+import io.jarnetes.apiserver.formats.errors.StatusCause;
+import io.jarnetes.apiserver.formats.errors.StatusDetails;
 import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.plugins.Refusals;
-import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.ApiStatus;
-import io.jarnetes.apiserver.server.errors.StatusCause;
-import io.jarnetes.apiserver.server.errors.StatusDetails;
 import java.util.List;
 
 /**

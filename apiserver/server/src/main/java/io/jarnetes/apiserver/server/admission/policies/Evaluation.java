@@ -1,13 +1,13 @@
 package io.jarnetes.apiserver.server.admission.policies;
 
+import io.jarnetes.apiserver.cel.Budget;
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.matching.RequestMatcher;
 import io.jarnetes.apiserver.server.admission.matching.RequestVariables;
 import io.jarnetes.apiserver.server.admission.matching.VersionedRequest;
 import io.jarnetes.apiserver.server.authorization.Authorizer;
-import io.jarnetes.apiserver.server.cel.Budget;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 

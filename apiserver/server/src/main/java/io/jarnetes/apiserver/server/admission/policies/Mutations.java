@@ -1,8 +1,8 @@
 package io.jarnetes.apiserver.server.admission.policies;
 
+import io.jarnetes.apiserver.cel.Budget;
+import io.jarnetes.apiserver.cel.ExpressionException;
 import io.jarnetes.apiserver.server.admission.matching.RequestExpression;
-import io.jarnetes.apiserver.server.cel.Budget;
-import io.jarnetes.apiserver.server.cel.ExpressionException;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,17 +1,17 @@
 package io.jarnetes.apiserver.server.admission.policies;
 
+import io.jarnetes.apiserver.cel.values.EvaluationException;
+import io.jarnetes.apiserver.cel.values.JsonValues;
+import io.jarnetes.apiserver.cel.values.StructValue;
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.json.patch.JsonPatch;
+import io.jarnetes.apiserver.json.patch.PatchException;
 import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.schema.ResourceTable;
 import io.jarnetes.apiserver.schema.codec.DecodeException;
 import io.jarnetes.apiserver.schema.codec.Decoded;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.schema.defaults.Defaulting;
-import io.jarnetes.apiserver.server.cel.values.EvaluationException;
-import io.jarnetes.apiserver.server.cel.values.JsonValues;
-import io.jarnetes.apiserver.server.cel.values.StructValue;
-import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.patch.JsonPatch;
-import io.jarnetes.apiserver.server.patch.PatchException;
 import io.jarnetes.apiserver.server.registry.managedfields.Overlay;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.GoQuote;

@@ -1,11 +1,11 @@
 package io.jarnetes.apiserver.server.admission.policies;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.matching.Criteria;
 import io.jarnetes.apiserver.server.admission.matching.Match;
 import io.jarnetes.apiserver.server.admission.matching.MatchConditions;
 import io.jarnetes.apiserver.server.admission.matching.RequestMatcher;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.kubemodel.Trees;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,16 +1,16 @@
 package io.jarnetes.apiserver.server.admission.policies;
 
+import io.jarnetes.apiserver.cel.Budget;
+import io.jarnetes.apiserver.cel.ExpressionException;
+import io.jarnetes.apiserver.cel.Expressions;
+import io.jarnetes.apiserver.cel.types.DeclaredType;
+import io.jarnetes.apiserver.cel.values.CostLimitException;
+import io.jarnetes.apiserver.cel.values.EvaluationException;
+import io.jarnetes.apiserver.cel.values.LazyObject;
+import io.jarnetes.apiserver.formats.errors.FieldErrors;
 import io.jarnetes.apiserver.server.admission.matching.RequestExpression;
 import io.jarnetes.apiserver.server.admission.matching.RequestTypes;
 import io.jarnetes.apiserver.server.admission.matching.RequestVariables;
-import io.jarnetes.apiserver.server.cel.Budget;
-import io.jarnetes.apiserver.server.cel.ExpressionException;
-import io.jarnetes.apiserver.server.cel.Expressions;
-import io.jarnetes.apiserver.server.cel.types.DeclaredType;
-import io.jarnetes.apiserver.server.cel.values.CostLimitException;
-import io.jarnetes.apiserver.server.cel.values.EvaluationException;
-import io.jarnetes.apiserver.server.cel.values.LazyObject;
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;

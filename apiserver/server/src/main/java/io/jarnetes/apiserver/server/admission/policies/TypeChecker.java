@@ -1,14 +1,14 @@
 package io.jarnetes.apiserver.server.admission.policies;
 
+import io.jarnetes.apiserver.cel.ExpressionException;
+import io.jarnetes.apiserver.cel.Expressions;
+import io.jarnetes.apiserver.cel.compile.Checker;
+import io.jarnetes.apiserver.cel.types.DeclaredType;
+import io.jarnetes.apiserver.cel.types.KindTypes;
 import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.schema.ResourceTable;
 import io.jarnetes.apiserver.schema.Schema;
-import io.jarnetes.apiserver.server.cel.ExpressionException;
-import io.jarnetes.apiserver.server.cel.Expressions;
-import io.jarnetes.apiserver.server.cel.compile.Checker;
-import io.jarnetes.apiserver.server.cel.types.DeclaredType;
-import io.jarnetes.apiserver.server.cel.types.KindTypes;
 import io.jarnetes.apiserver.server.registry.Served;
 import io.jarnetes.apiserver.server.registry.ServedResources;
 import io.jarnetes.kubemodel.Trees;

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.admission.policies;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.AdmissionPlugin;
 import io.jarnetes.apiserver.server.admission.Catalog;
@@ -10,7 +11,6 @@ import io.jarnetes.apiserver.server.admission.policies.Invocations.Invocation;
 import io.jarnetes.apiserver.server.admission.policies.Validations.Complaint;
 import io.jarnetes.apiserver.server.admission.policies.Validations.Outcome;
 import io.jarnetes.apiserver.server.authorization.Authorizer;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

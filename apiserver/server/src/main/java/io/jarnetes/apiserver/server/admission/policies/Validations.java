@@ -1,13 +1,13 @@
 package io.jarnetes.apiserver.server.admission.policies;
 
+import io.jarnetes.apiserver.cel.Budget;
+import io.jarnetes.apiserver.cel.ExpressionException;
+import io.jarnetes.apiserver.cel.program.Variables;
+import io.jarnetes.apiserver.cel.values.Null;
+import io.jarnetes.apiserver.cel.values.Types;
+import io.jarnetes.apiserver.formats.errors.FieldErrors;
 import io.jarnetes.apiserver.server.admission.matching.MatchConditions;
 import io.jarnetes.apiserver.server.admission.matching.RequestExpression;
-import io.jarnetes.apiserver.server.cel.Budget;
-import io.jarnetes.apiserver.server.cel.ExpressionException;
-import io.jarnetes.apiserver.server.cel.program.Variables;
-import io.jarnetes.apiserver.server.cel.values.Null;
-import io.jarnetes.apiserver.server.cel.values.Types;
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.kubemodel.Trees;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.jarnetes.apiserver.server.admission.webhooks;
 
-import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.ApiStatus;
-import io.jarnetes.apiserver.server.errors.StatusCause;
-import io.jarnetes.apiserver.server.errors.StatusDetails;
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.ApiStatus;
+import io.jarnetes.apiserver.formats.errors.StatusCause;
+import io.jarnetes.apiserver.formats.errors.StatusDetails;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.Excerpt;
 import io.jarnetes.text.GoQuote;

@@ -1,5 +1,7 @@
 package io.jarnetes.apiserver.server.admission.webhooks;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.json.tree.Semantic;
 import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.AdmissionPlugin;
 import io.jarnetes.apiserver.server.admission.Catalog;
@@ -8,10 +10,8 @@ import io.jarnetes.apiserver.server.admission.Reinvocation;
 import io.jarnetes.apiserver.server.admission.Reinvoked;
 import io.jarnetes.apiserver.server.admission.matching.RequestMatcher;
 import io.jarnetes.apiserver.server.admission.matching.VersionedRequest;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.reviews.HookException;
 import io.jarnetes.apiserver.server.trace.RequestListener;
-import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;

@@ -1,15 +1,15 @@
 package io.jarnetes.apiserver.server.admission.webhooks;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.ApiStatus;
+import io.jarnetes.apiserver.json.patch.JsonPatch;
+import io.jarnetes.apiserver.json.patch.PatchException;
 import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.schema.codec.DecodeException;
 import io.jarnetes.apiserver.schema.codec.MediaType;
 import io.jarnetes.apiserver.schema.codec.RawTree;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.schema.defaults.Defaulting;
-import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.ApiStatus;
-import io.jarnetes.apiserver.server.patch.JsonPatch;
-import io.jarnetes.apiserver.server.patch.PatchException;
 import io.jarnetes.apiserver.server.reviews.HookException;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.Excerpt;

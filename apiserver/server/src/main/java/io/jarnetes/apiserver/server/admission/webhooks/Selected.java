@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.admission.webhooks;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.matching.Match;
@@ -7,7 +8,6 @@ import io.jarnetes.apiserver.server.admission.matching.MatchConditions;
 import io.jarnetes.apiserver.server.admission.matching.RequestMatcher;
 import io.jarnetes.apiserver.server.admission.matching.VersionedRequest;
 import io.jarnetes.apiserver.server.authorization.Authorizer;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -1,11 +1,11 @@
 package io.jarnetes.apiserver.server.admission.webhooks;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.AdmissionPlugin;
 import io.jarnetes.apiserver.server.admission.Catalog;
 import io.jarnetes.apiserver.server.admission.Operation;
 import io.jarnetes.apiserver.server.admission.matching.VersionedRequest;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.reviews.HookException;
 import io.jarnetes.apiserver.server.trace.RequestListener;
 import io.jarnetes.apiserver.server.trace.WaitTime;

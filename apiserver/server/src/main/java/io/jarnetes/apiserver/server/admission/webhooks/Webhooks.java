@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.admission.webhooks;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.schema.defaults.Defaulting;
@@ -8,7 +9,6 @@ import io.jarnetes.apiserver.server.admission.AdmissionPlugin;
 import io.jarnetes.apiserver.server.admission.Catalog;
 import io.jarnetes.apiserver.server.admission.matching.RequestMatcher;
 import io.jarnetes.apiserver.server.authorization.Authorizer;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.registry.Served;
 import io.jarnetes.apiserver.server.reviews.HookClients;
 import io.jarnetes.base.log.Log;

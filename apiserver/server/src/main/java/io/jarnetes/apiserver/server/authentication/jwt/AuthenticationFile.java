@@ -1,8 +1,8 @@
 package io.jarnetes.apiserver.server.authentication.jwt;
 
+import io.jarnetes.apiserver.formats.errors.Aggregate;
+import io.jarnetes.apiserver.formats.errors.FieldError;
 import io.jarnetes.apiserver.server.config.ConfigFormat;
-import io.jarnetes.apiserver.server.errors.Aggregate;
-import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.client.UrlClient;
 import io.jarnetes.text.GoQuote;

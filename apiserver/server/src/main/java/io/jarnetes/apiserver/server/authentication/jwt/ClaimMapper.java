@@ -1,10 +1,10 @@
 package io.jarnetes.apiserver.server.authentication.jwt;
 
+import io.jarnetes.apiserver.cel.ExpressionException;
+import io.jarnetes.apiserver.cel.values.JsonValues;
+import io.jarnetes.apiserver.cel.values.Null;
 import io.jarnetes.apiserver.server.authentication.AuthenticationException;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
-import io.jarnetes.apiserver.server.cel.ExpressionException;
-import io.jarnetes.apiserver.server.cel.values.JsonValues;
-import io.jarnetes.apiserver.server.cel.values.Null;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;

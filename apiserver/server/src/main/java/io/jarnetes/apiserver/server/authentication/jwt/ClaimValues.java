@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.authentication.jwt;
 
-import io.jarnetes.apiserver.server.cel.types.FieldNames;
-import io.jarnetes.apiserver.server.cel.values.JsonValues;
+import io.jarnetes.apiserver.cel.types.FieldNames;
+import io.jarnetes.apiserver.cel.values.JsonValues;
 import java.util.AbstractMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,11 +1,11 @@
 package io.jarnetes.apiserver.server.authentication.jwt;
 
-import io.jarnetes.apiserver.server.cel.Budget;
-import io.jarnetes.apiserver.server.cel.Expression;
-import io.jarnetes.apiserver.server.cel.ExpressionException;
-import io.jarnetes.apiserver.server.cel.Expressions;
-import io.jarnetes.apiserver.server.cel.types.DeclaredType;
-import io.jarnetes.apiserver.server.errors.FieldError;
+import io.jarnetes.apiserver.cel.Budget;
+import io.jarnetes.apiserver.cel.Expression;
+import io.jarnetes.apiserver.cel.ExpressionException;
+import io.jarnetes.apiserver.cel.Expressions;
+import io.jarnetes.apiserver.cel.types.DeclaredType;
+import io.jarnetes.apiserver.formats.errors.FieldError;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.authentication.jwt;
 
-import io.jarnetes.apiserver.server.errors.FieldError;
+import io.jarnetes.apiserver.formats.errors.FieldError;
 import io.jarnetes.apiserver.server.registry.validation.DomainPaths;
 import io.jarnetes.text.GoUrl;
 import io.jarnetes.text.pem.Pem;

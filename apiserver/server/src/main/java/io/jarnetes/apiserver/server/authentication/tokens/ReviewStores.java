@@ -1,11 +1,11 @@
 package io.jarnetes.apiserver.server.authentication.tokens;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.server.authentication.Authentication;
 import io.jarnetes.apiserver.server.authentication.AuthenticationException;
 import io.jarnetes.apiserver.server.authentication.AuthenticationRequest;
 import io.jarnetes.apiserver.server.authentication.TokenAuthenticator;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.RequestContext;

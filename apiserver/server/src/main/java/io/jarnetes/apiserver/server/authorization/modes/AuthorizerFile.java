@@ -1,9 +1,9 @@
 package io.jarnetes.apiserver.server.authorization.modes;
 
-import io.jarnetes.apiserver.server.cel.compile.Checker;
+import io.jarnetes.apiserver.cel.compile.Checker;
+import io.jarnetes.apiserver.formats.errors.Aggregate;
+import io.jarnetes.apiserver.formats.errors.FieldError;
 import io.jarnetes.apiserver.server.config.ConfigFormat;
-import io.jarnetes.apiserver.server.errors.Aggregate;
-import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.apiserver.server.registry.validation.NameRule;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.kubeconfig.KubeConfig;

@@ -1,12 +1,12 @@
 package io.jarnetes.apiserver.server.authorization.modes;
 
-import io.jarnetes.apiserver.server.cel.Budget;
-import io.jarnetes.apiserver.server.cel.Expression;
-import io.jarnetes.apiserver.server.cel.ExpressionException;
-import io.jarnetes.apiserver.server.cel.Expressions;
-import io.jarnetes.apiserver.server.cel.types.DeclaredType;
-import io.jarnetes.apiserver.server.cel.values.JsonValues;
-import io.jarnetes.apiserver.server.errors.FieldError;
+import io.jarnetes.apiserver.cel.Budget;
+import io.jarnetes.apiserver.cel.Expression;
+import io.jarnetes.apiserver.cel.ExpressionException;
+import io.jarnetes.apiserver.cel.Expressions;
+import io.jarnetes.apiserver.cel.types.DeclaredType;
+import io.jarnetes.apiserver.cel.values.JsonValues;
+import io.jarnetes.apiserver.formats.errors.FieldError;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

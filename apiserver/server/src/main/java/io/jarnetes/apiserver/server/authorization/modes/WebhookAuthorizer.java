@@ -1,11 +1,11 @@
 package io.jarnetes.apiserver.server.authorization.modes;
 
+import io.jarnetes.apiserver.cel.ExpressionException;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.authorization.Attributes;
 import io.jarnetes.apiserver.server.authorization.Authorizer;
 import io.jarnetes.apiserver.server.authorization.Decision;
 import io.jarnetes.apiserver.server.authorization.Rules;
-import io.jarnetes.apiserver.server.cel.ExpressionException;
 import io.jarnetes.apiserver.server.webhook.KubeconfigServer;
 import io.jarnetes.base.FieldTypes;
 import io.jarnetes.base.TimedCache;

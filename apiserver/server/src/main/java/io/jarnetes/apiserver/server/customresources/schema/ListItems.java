@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.customresources.schema;
 
+import io.jarnetes.apiserver.formats.errors.FieldErrors;
 import io.jarnetes.apiserver.server.customresources.schema.StructuralSchema.ListType;
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.kubemodel.GoJson;
 import io.jarnetes.kubemodel.Trees;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.customresources.schema;
 
-import io.jarnetes.apiserver.server.errors.FieldError;
+import io.jarnetes.apiserver.formats.errors.FieldError;
 import io.jarnetes.text.GoFloat;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.customresources.schema;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.formats.errors.FieldErrors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

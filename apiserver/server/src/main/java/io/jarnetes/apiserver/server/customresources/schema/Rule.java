@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.customresources.schema;
 
-import io.jarnetes.apiserver.server.errors.FieldError;
+import io.jarnetes.apiserver.formats.errors.FieldError;
 import io.jarnetes.apiserver.server.registry.apiextensions.FieldPath;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.jarnetes.apiserver.server.customresources.schema;
 
-import io.jarnetes.apiserver.server.cel.Budget;
-import io.jarnetes.apiserver.server.cel.Expression;
-import io.jarnetes.apiserver.server.cel.ExpressionException;
-import io.jarnetes.apiserver.server.cel.ExpressionException.Kind;
-import io.jarnetes.apiserver.server.cel.program.Variables;
-import io.jarnetes.apiserver.server.cel.values.JsonValues;
-import io.jarnetes.apiserver.server.errors.FieldError;
-import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.cel.Budget;
+import io.jarnetes.apiserver.cel.Expression;
+import io.jarnetes.apiserver.cel.ExpressionException;
+import io.jarnetes.apiserver.cel.ExpressionException.Kind;
+import io.jarnetes.apiserver.cel.program.Variables;
+import io.jarnetes.apiserver.cel.values.JsonValues;
+import io.jarnetes.apiserver.formats.errors.FieldError;
+import io.jarnetes.apiserver.formats.errors.FieldErrors;
 import io.jarnetes.text.GoQuote;
 import java.util.Optional;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.customresources.schema;
 
-import io.jarnetes.apiserver.server.errors.FieldError;
+import io.jarnetes.apiserver.formats.errors.FieldError;
 
 /** Paths and values as the errors of custom resources print them. */
 final class SchemaErrors {

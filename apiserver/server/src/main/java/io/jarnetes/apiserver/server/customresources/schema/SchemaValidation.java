@@ -1,8 +1,8 @@
 package io.jarnetes.apiserver.server.customresources.schema;
 
-import io.jarnetes.apiserver.server.errors.FieldError;
-import io.jarnetes.apiserver.server.errors.FieldErrors;
-import io.jarnetes.apiserver.server.formats.StringFormats;
+import io.jarnetes.apiserver.formats.StringFormats;
+import io.jarnetes.apiserver.formats.errors.FieldError;
+import io.jarnetes.apiserver.formats.errors.FieldErrors;
 import io.jarnetes.text.GoQuote;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.jarnetes.apiserver.server.customresources.schema;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.jarnetes.apiserver.server.errors.FieldError;
-import io.jarnetes.apiserver.server.tree.GoText;
+import io.jarnetes.apiserver.formats.errors.FieldError;
+import io.jarnetes.apiserver.json.tree.GoText;
 import io.jarnetes.kubemodel.GoJson;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.GoQuote;

@@ -1,9 +1,9 @@
 package io.jarnetes.apiserver.server.endpoints.connect;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.Query;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.Urls;
 import io.jarnetes.text.GoPath;

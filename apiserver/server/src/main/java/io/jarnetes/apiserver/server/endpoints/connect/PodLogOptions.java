@@ -1,8 +1,8 @@
 package io.jarnetes.apiserver.server.endpoints.connect;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.FieldError;
 import io.jarnetes.apiserver.server.endpoints.request.Query;
-import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.FieldError;
 import io.jarnetes.text.GoQuote;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;

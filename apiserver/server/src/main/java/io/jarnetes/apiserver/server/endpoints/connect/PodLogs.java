@@ -2,15 +2,15 @@ package io.jarnetes.apiserver.server.endpoints.connect;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.ApiStatus;
+import io.jarnetes.apiserver.formats.errors.StatusDetails;
 import io.jarnetes.apiserver.server.authentication.WebSocketTokens;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
 import io.jarnetes.apiserver.server.endpoints.request.Forwarding;
 import io.jarnetes.apiserver.server.endpoints.request.Query;
 import io.jarnetes.apiserver.server.endpoints.request.RequestInfo;
-import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.ApiStatus;
-import io.jarnetes.apiserver.server.errors.StatusDetails;
 import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.apiserver.server.nodes.NodeRoutes;
 import io.jarnetes.apiserver.server.webhook.ServerErrors;

@@ -1,12 +1,12 @@
 package io.jarnetes.apiserver.server.endpoints.connect;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.server.authentication.WebSocketTokens;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
 import io.jarnetes.apiserver.server.endpoints.request.Forwarding;
 import io.jarnetes.apiserver.server.endpoints.request.Query;
 import io.jarnetes.apiserver.server.endpoints.request.RequestInfo;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.apiserver.server.nodes.NodeRoutes;
 import io.jarnetes.kubemodel.Trees;

@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.endpoints.connect;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.server.endpoints.request.RequestInfo;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.apiserver.server.nodes.NodeRoutes;
 import io.jarnetes.base.tls.SocketTls;

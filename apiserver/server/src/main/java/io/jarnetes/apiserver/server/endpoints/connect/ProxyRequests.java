@@ -1,10 +1,10 @@
 package io.jarnetes.apiserver.server.endpoints.connect;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
 import io.jarnetes.apiserver.server.endpoints.request.Forwarding;
 import io.jarnetes.apiserver.server.endpoints.request.RequestInfo;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.net.client.RemoteServer;
 import io.jarnetes.net.proxy.ReverseProxy;
 import io.jarnetes.net.server.WebRequest;

@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.endpoints.connect;
 
-import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.net.Urls;
 import io.jarnetes.text.GoQuote;

@@ -1,9 +1,9 @@
 package io.jarnetes.apiserver.server.endpoints.encoding;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.schema.codec.MediaType;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.Pretty;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

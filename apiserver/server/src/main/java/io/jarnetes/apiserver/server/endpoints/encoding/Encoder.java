@@ -1,17 +1,17 @@
 package io.jarnetes.apiserver.server.endpoints.encoding;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.json.tree.Meta;
 import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.schema.codec.MediaType;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.server.endpoints.encoding.Accepted.Form;
 import io.jarnetes.apiserver.server.endpoints.encoding.TablePrinter.IncludeObject;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.printers.RowText;
 import io.jarnetes.apiserver.server.storage.LazyItems;
 import io.jarnetes.apiserver.server.storage.ListForms;
 import io.jarnetes.apiserver.server.storage.Listing;
 import io.jarnetes.apiserver.server.storage.StoredObject;
-import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.GoJson;
 import io.jarnetes.kubemodel.Trees;
 import java.nio.charset.StandardCharsets;

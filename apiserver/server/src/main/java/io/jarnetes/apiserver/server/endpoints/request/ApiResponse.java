@@ -21,7 +21,7 @@ public interface ApiResponse extends ResponseWriter {
      * Waits until the response may take this much memory, which it keeps until the request ends or
      * reserves again.
      *
-     * @throws io.jarnetes.apiserver.server.errors.ApiException 429
+     * @throws io.jarnetes.apiserver.formats.errors.ApiException 429
      */
     default void reserve(long bytes) {}
 

@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.endpoints.request;
 
-import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.FieldError;
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.FieldError;
 import io.jarnetes.apiserver.server.registry.DeleteOptionsReader;
 import io.jarnetes.apiserver.server.registry.FieldValidation;
 import io.jarnetes.apiserver.server.registry.ListOptions;

@@ -1,11 +1,11 @@
 package io.jarnetes.apiserver.server.http.answers;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.schema.codec.MediaType;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.server.discovery.ETag;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.jarnetes.apiserver.server.http.answers;
 
+import io.jarnetes.apiserver.formats.errors.ApiStatus;
 import io.jarnetes.apiserver.schema.codec.MediaType;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
-import io.jarnetes.apiserver.server.errors.ApiStatus;
 import jakarta.inject.Inject;
 import java.util.List;
 import java.util.Optional;

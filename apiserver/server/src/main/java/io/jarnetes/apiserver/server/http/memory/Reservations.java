@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.http.memory;
 
-import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.net.server.ResponseClosedException;
 import java.time.Duration;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package io.jarnetes.apiserver.server.registry.admissionregistration;
 
+import io.jarnetes.apiserver.cel.Expressions;
+import io.jarnetes.apiserver.cel.types.FieldNames;
+import io.jarnetes.apiserver.json.tree.Semantic;
 import io.jarnetes.apiserver.server.admission.matching.RequestExpression;
 import io.jarnetes.apiserver.server.admission.matching.RequestTypes;
 import io.jarnetes.apiserver.server.admission.policies.PolicyLanguage;
-import io.jarnetes.apiserver.server.cel.Expressions;
-import io.jarnetes.apiserver.server.cel.types.FieldNames;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
-import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.HashSet;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.jarnetes.apiserver.server.registry.admissionregistration;
 
+import io.jarnetes.apiserver.json.jsonpath.JsonPath;
+import io.jarnetes.apiserver.json.jsonpath.JsonPathException;
 import io.jarnetes.apiserver.server.admission.matching.RequestExpression;
 import io.jarnetes.apiserver.server.admission.policies.PolicyLanguage;
-import io.jarnetes.apiserver.server.jsonpath.JsonPath;
-import io.jarnetes.apiserver.server.jsonpath.JsonPathException;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.declaration.Declaration;
 import io.jarnetes.apiserver.server.registry.generic.KindTraits.Generation;

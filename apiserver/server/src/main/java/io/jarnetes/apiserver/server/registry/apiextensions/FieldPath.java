@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.registry.apiextensions;
 
-import io.jarnetes.apiserver.server.jsonpath.QuotedText;
+import io.jarnetes.apiserver.json.jsonpath.QuotedText;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;

@@ -1,11 +1,11 @@
 package io.jarnetes.apiserver.server.registry.apiextensions;
 
-import io.jarnetes.apiserver.server.cel.ExpressionException;
-import io.jarnetes.apiserver.server.cel.Expressions;
-import io.jarnetes.apiserver.server.cel.compile.Checked;
-import io.jarnetes.apiserver.server.cel.types.DeclaredType;
-import io.jarnetes.apiserver.server.cel.types.SchemaTypes;
-import io.jarnetes.apiserver.server.errors.FieldError;
+import io.jarnetes.apiserver.cel.ExpressionException;
+import io.jarnetes.apiserver.cel.Expressions;
+import io.jarnetes.apiserver.cel.compile.Checked;
+import io.jarnetes.apiserver.cel.types.DeclaredType;
+import io.jarnetes.apiserver.cel.types.SchemaTypes;
+import io.jarnetes.apiserver.formats.errors.FieldError;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;

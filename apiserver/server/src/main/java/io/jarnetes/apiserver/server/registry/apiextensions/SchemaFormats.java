@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.registry.apiextensions;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
-import io.jarnetes.apiserver.server.formats.StringFormats;
+import io.jarnetes.apiserver.formats.StringFormats;
+import io.jarnetes.apiserver.formats.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.GoQuote;

@@ -1,10 +1,10 @@
 package io.jarnetes.apiserver.server.registry.apiextensions;
 
-import io.jarnetes.apiserver.server.errors.FieldError;
-import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.formats.errors.FieldError;
+import io.jarnetes.apiserver.formats.errors.FieldErrors;
+import io.jarnetes.apiserver.json.tree.Semantic;
 import io.jarnetes.apiserver.server.registry.declaration.SchemaCheck;
 import io.jarnetes.apiserver.server.registry.validation.Field;
-import io.jarnetes.apiserver.server.tree.Semantic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -6,9 +6,9 @@ import static io.jarnetes.apiserver.server.registry.apiextensions.Keywords.INT_O
 import static io.jarnetes.apiserver.server.registry.apiextensions.Keywords.PRESERVES;
 import static io.jarnetes.apiserver.server.registry.apiextensions.Keywords.has;
 
-import io.jarnetes.apiserver.server.errors.FieldError;
-import io.jarnetes.apiserver.server.regexp.GoRegexp;
-import io.jarnetes.apiserver.server.regexp.RegexpException;
+import io.jarnetes.apiserver.formats.errors.FieldError;
+import io.jarnetes.apiserver.formats.regexp.GoRegexp;
+import io.jarnetes.apiserver.formats.regexp.RegexpException;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import java.util.Comparator;
 import java.util.List;

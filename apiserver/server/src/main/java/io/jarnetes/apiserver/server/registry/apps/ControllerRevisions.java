@@ -1,9 +1,9 @@
 package io.jarnetes.apiserver.server.registry.apps;
 
+import io.jarnetes.apiserver.json.tree.Semantic;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.declaration.Declaration;
 import io.jarnetes.apiserver.server.registry.validation.Field;
-import io.jarnetes.apiserver.server.tree.Semantic;
 import tools.jackson.databind.node.ObjectNode;
 
 /** ControllerRevisions: immutable snapshots of the templates of StatefulSets and DaemonSets. */

@@ -1,5 +1,7 @@
 package io.jarnetes.apiserver.server.registry.apps;
 
+import io.jarnetes.apiserver.json.tree.Meta;
+import io.jarnetes.apiserver.json.tree.Semantic;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.core.pods.PodRules;
@@ -8,8 +10,6 @@ import io.jarnetes.apiserver.server.registry.declaration.Declaration;
 import io.jarnetes.apiserver.server.registry.generic.KindTraits.Generation;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.InternalForm;
-import io.jarnetes.apiserver.server.tree.Meta;
-import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.registry.apps;
 
+import io.jarnetes.apiserver.json.tree.Semantic;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.core.ReplicaCounters;
 import io.jarnetes.apiserver.server.registry.core.pods.PodRules;
@@ -10,7 +11,6 @@ import io.jarnetes.apiserver.server.registry.generic.KindTraits.Generation;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.NameRule;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
-import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.jarnetes.apiserver.server.registry.apps;
 
+import io.jarnetes.apiserver.json.tree.Semantic;
 import io.jarnetes.apiserver.server.registry.core.pods.PodRules;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
-import io.jarnetes.apiserver.server.tree.Semantic;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 

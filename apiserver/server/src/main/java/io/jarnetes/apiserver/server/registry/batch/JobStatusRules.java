@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.registry.batch;
 
+import io.jarnetes.apiserver.json.tree.Semantic;
 import io.jarnetes.apiserver.server.registry.validation.Field;
-import io.jarnetes.apiserver.server.tree.Semantic;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.registry.certificates;
 
-import io.jarnetes.apiserver.server.formats.StringFormats;
+import io.jarnetes.apiserver.formats.StringFormats;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.text.pem.AltName;
 import io.jarnetes.text.pem.Pem;

@@ -1,12 +1,12 @@
 package io.jarnetes.apiserver.server.registry.core;
 
+import io.jarnetes.apiserver.json.tree.Meta;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.declaration.Declaration;
 import io.jarnetes.apiserver.server.registry.selectors.FieldLabels;
 import io.jarnetes.apiserver.server.registry.validation.EmbeddedJson;
 import io.jarnetes.apiserver.server.registry.validation.Field;
-import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.pem.KeyMatch;
 import java.nio.charset.StandardCharsets;

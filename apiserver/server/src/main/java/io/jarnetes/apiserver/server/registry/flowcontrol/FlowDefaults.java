@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.registry.flowcontrol;
 
+import io.jarnetes.apiserver.json.tree.Semantic;
 import io.jarnetes.apiserver.server.registry.validation.Field;
-import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Trees;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,8 +1,9 @@
 package io.jarnetes.apiserver.server.registry.generic;
 
-import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.ApiStatus;
-import io.jarnetes.apiserver.server.errors.StatusDetails;
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.ApiStatus;
+import io.jarnetes.apiserver.formats.errors.StatusDetails;
+import io.jarnetes.apiserver.json.tree.Meta;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
 import io.jarnetes.apiserver.server.registry.DeleteOptions;
 import io.jarnetes.apiserver.server.registry.DeleteOptions.Propagation;
@@ -14,7 +15,6 @@ import io.jarnetes.apiserver.server.registry.generic.KindTraits.Dependents;
 import io.jarnetes.apiserver.server.storage.ResourceStorage;
 import io.jarnetes.apiserver.server.storage.UpdateResult;
 import io.jarnetes.apiserver.server.storage.UpdateStep;
-import io.jarnetes.apiserver.server.tree.Meta;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,9 @@
 package io.jarnetes.apiserver.server.registry.generic;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.json.tree.Meta;
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
 import io.jarnetes.apiserver.server.registry.DeleteOptions;
 import io.jarnetes.apiserver.server.registry.Deletion;
@@ -22,7 +23,6 @@ import io.jarnetes.apiserver.server.storage.ResourceStorage;
 import io.jarnetes.apiserver.server.storage.Selection;
 import io.jarnetes.apiserver.server.storage.StoredObject;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
-import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import io.jarnetes.text.GoQuote;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.jarnetes.apiserver.server.registry.generic;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.FieldErrors;
+import io.jarnetes.apiserver.json.tree.Meta;
 import io.jarnetes.apiserver.schema.GroupResource;
-import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.DeleteOptions;
-import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.text.GoStrconv;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;

@@ -1,9 +1,11 @@
 package io.jarnetes.apiserver.server.registry.generic;
 
+import io.jarnetes.apiserver.cel.NewExpressions;
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.FieldErrors;
+import io.jarnetes.apiserver.json.tree.Meta;
+import io.jarnetes.apiserver.json.tree.Semantic;
 import io.jarnetes.apiserver.schema.GroupVersionKind;
-import io.jarnetes.apiserver.server.cel.NewExpressions;
-import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.Environment;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.SentMetadata;
@@ -11,8 +13,6 @@ import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.generic.KindTraits.Generation;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
-import io.jarnetes.apiserver.server.tree.Meta;
-import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.registry.generic;
 
-import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.ListOptions;
 import io.jarnetes.apiserver.server.storage.Lister;
 import io.jarnetes.text.GoQuote;

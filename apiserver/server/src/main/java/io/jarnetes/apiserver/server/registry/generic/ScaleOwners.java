@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.registry.generic;
 
-import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.apiserver.json.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import java.util.HashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.registry.generic;
 
+import io.jarnetes.apiserver.json.tree.Meta;
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
 import io.jarnetes.apiserver.server.registry.RequestContext;
@@ -7,7 +8,6 @@ import io.jarnetes.apiserver.server.registry.Store;
 import io.jarnetes.apiserver.server.registry.UpdateFunction;
 import io.jarnetes.apiserver.server.registry.Updated;
 import io.jarnetes.apiserver.server.storage.StoredObject;
-import io.jarnetes.apiserver.server.tree.Meta;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

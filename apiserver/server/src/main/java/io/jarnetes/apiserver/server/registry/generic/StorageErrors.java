@@ -1,15 +1,15 @@
 package io.jarnetes.apiserver.server.registry.generic;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.ApiStatus;
+import io.jarnetes.apiserver.formats.errors.StatusCause;
+import io.jarnetes.apiserver.formats.errors.StatusDetails;
+import io.jarnetes.apiserver.json.tree.Meta;
 import io.jarnetes.apiserver.schema.GroupResource;
-import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.ApiStatus;
-import io.jarnetes.apiserver.server.errors.StatusCause;
-import io.jarnetes.apiserver.server.errors.StatusDetails;
 import io.jarnetes.apiserver.server.storage.StoredObject;
 import io.jarnetes.apiserver.server.storage.TooOldException;
 import io.jarnetes.apiserver.server.storage.UnreadableValueException;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
-import io.jarnetes.apiserver.server.tree.Meta;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.registry.generic;
 
-import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.json.tree.Meta;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
 import io.jarnetes.apiserver.server.registry.Environment;
 import io.jarnetes.apiserver.server.registry.ManagedTimes;
@@ -14,7 +15,6 @@ import io.jarnetes.apiserver.server.storage.ResourceStorage;
 import io.jarnetes.apiserver.server.storage.UpdateResult;
 import io.jarnetes.apiserver.server.storage.UpdateStep;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
-import io.jarnetes.apiserver.server.tree.Meta;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;

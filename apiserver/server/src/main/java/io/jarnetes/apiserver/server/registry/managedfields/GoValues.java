@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.registry.managedfields;
 
-import io.jarnetes.apiserver.server.tree.GoText;
+import io.jarnetes.apiserver.json.tree.GoText;
 import io.jarnetes.text.GoQuote;
 import java.util.Map;
 import java.util.stream.Collectors;

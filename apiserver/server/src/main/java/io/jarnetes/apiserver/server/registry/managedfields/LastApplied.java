@@ -2,11 +2,11 @@ package io.jarnetes.apiserver.server.registry.managedfields;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.jarnetes.apiserver.json.tree.Meta;
 import io.jarnetes.apiserver.schema.codec.DecodeException;
 import io.jarnetes.apiserver.schema.codec.GoNumbers;
 import io.jarnetes.apiserver.schema.codec.MediaType;
 import io.jarnetes.apiserver.schema.codec.RawTree;
-import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.GoJson;
 import io.jarnetes.kubemodel.Trees;
 import tools.jackson.databind.node.ObjectNode;

@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.registry.managedfields;
 
-import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.apiserver.json.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package io.jarnetes.apiserver.server.registry.managedfields;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.schema.GroupVersion;
 import io.jarnetes.apiserver.schema.GroupVersionKind;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,11 +1,11 @@
 package io.jarnetes.apiserver.server.registry.networking;
 
+import io.jarnetes.apiserver.json.tree.Meta;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.declaration.Declaration;
 import io.jarnetes.apiserver.server.registry.generic.KindTraits.Generation;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.LoadBalancerStatus;
-import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.syntax.IpAddress;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.List;

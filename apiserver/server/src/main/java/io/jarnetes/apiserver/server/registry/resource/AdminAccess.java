@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.registry.resource;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.formats.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.WriteGuard;
 import io.jarnetes.kubemodel.Trees;

@@ -1,9 +1,9 @@
 package io.jarnetes.apiserver.server.registry.resource;
 
-import io.jarnetes.apiserver.server.cel.ExpressionException;
-import io.jarnetes.apiserver.server.cel.Expressions;
-import io.jarnetes.apiserver.server.cel.compile.Checked;
-import io.jarnetes.apiserver.server.cel.types.DeclaredType;
+import io.jarnetes.apiserver.cel.ExpressionException;
+import io.jarnetes.apiserver.cel.Expressions;
+import io.jarnetes.apiserver.cel.compile.Checked;
+import io.jarnetes.apiserver.cel.types.DeclaredType;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import java.util.List;
 import java.util.Map;

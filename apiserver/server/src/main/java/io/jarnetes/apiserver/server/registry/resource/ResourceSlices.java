@@ -5,6 +5,7 @@ import static io.jarnetes.apiserver.server.registry.resource.DeviceParts.list;
 import static io.jarnetes.apiserver.server.registry.resource.DeviceParts.part;
 import static io.jarnetes.apiserver.server.registry.resource.DeviceParts.set;
 
+import io.jarnetes.apiserver.json.tree.Semantic;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.core.volumes.VolumeDrivers;
 import io.jarnetes.apiserver.server.registry.declaration.Declaration;
@@ -12,7 +13,6 @@ import io.jarnetes.apiserver.server.registry.generic.KindTraits.Generation;
 import io.jarnetes.apiserver.server.registry.selectors.FieldLabels;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.NodeSelectorRules;
-import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.jarnetes.apiserver.server.registry.validation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.apiserver.json.tree.Meta;
 import io.jarnetes.base.UnifiedDiff;
 import io.jarnetes.kubemodel.GoJson;
 import io.jarnetes.kubemodel.Trees;

@@ -1,7 +1,7 @@
 package io.jarnetes.apiserver.server.registry.validation;
 
-import io.jarnetes.apiserver.server.errors.FieldError;
-import io.jarnetes.apiserver.server.tree.Meta;
+import io.jarnetes.apiserver.formats.errors.FieldError;
+import io.jarnetes.apiserver.json.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.nio.charset.StandardCharsets;

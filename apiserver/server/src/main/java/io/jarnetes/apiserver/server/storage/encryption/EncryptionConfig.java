@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.storage.encryption;
 
-import io.jarnetes.apiserver.server.errors.Aggregate;
+import io.jarnetes.apiserver.formats.errors.Aggregate;
 import io.jarnetes.apiserver.server.storage.encryption.EncryptionRules.GroupResource;
 import java.security.SecureRandom;
 import java.util.ArrayList;

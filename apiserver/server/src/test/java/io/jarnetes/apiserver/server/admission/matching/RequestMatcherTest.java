@@ -4,6 +4,7 @@ import static io.jarnetes.apiserver.server.admission.FakeListers.object;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.schema.ResourceTable;
 import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
@@ -12,7 +13,6 @@ import io.jarnetes.apiserver.server.admission.FakeListers;
 import io.jarnetes.apiserver.server.admission.Operation;
 import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.authorization.AlwaysAllow;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.storage.codec.VersionConverter;
 import java.util.List;
 import java.util.Optional;

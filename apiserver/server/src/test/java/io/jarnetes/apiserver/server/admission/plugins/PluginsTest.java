@@ -3,10 +3,10 @@ package io.jarnetes.apiserver.server.admission.plugins;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.FakeListers;
 import io.jarnetes.apiserver.server.admission.Operation;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.kubemodel.Trees;
 import java.util.List;
 import org.junit.jupiter.api.Test;

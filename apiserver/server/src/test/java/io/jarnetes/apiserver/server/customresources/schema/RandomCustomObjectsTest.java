@@ -3,10 +3,10 @@ package io.jarnetes.apiserver.server.customresources.schema;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.apiserver.formats.errors.FieldErrors;
 import io.jarnetes.apiserver.schema.codec.DecodeException;
 import io.jarnetes.apiserver.schema.codec.MediaType;
 import io.jarnetes.apiserver.schema.codec.RawTree;
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.tests.support.RandomInput;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.jarnetes.apiserver.server.endpoints.connect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.server.admission.FakeListers;
-import io.jarnetes.apiserver.server.errors.ApiException;
 import io.jarnetes.apiserver.server.http.Requests;
 import io.jarnetes.apiserver.server.nodes.NodeRoutes;
 import io.jarnetes.apiserver.server.nodes.TestNodes;

@@ -3,7 +3,7 @@ package io.jarnetes.apiserver.server.http.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.net.server.ResponseClosedException;
 import java.time.Duration;
 import java.util.List;

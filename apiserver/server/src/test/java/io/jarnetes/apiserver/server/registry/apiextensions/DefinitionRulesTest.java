@@ -2,7 +2,7 @@ package io.jarnetes.apiserver.server.registry.apiextensions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.formats.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.declaration.SchemaCheck;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.jarnetes.apiserver.server.registry.managedfields;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.FieldErrors;
 import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
-import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.builtin.BuiltInKinds;
 import io.jarnetes.kubemodel.Trees;
 import org.junit.jupiter.api.Test;

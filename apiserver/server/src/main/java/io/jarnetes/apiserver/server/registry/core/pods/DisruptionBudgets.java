@@ -1,15 +1,15 @@
 package io.jarnetes.apiserver.server.registry.core.pods;
 
+import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.StatusCause;
+import io.jarnetes.apiserver.json.tree.Meta;
 import io.jarnetes.apiserver.schema.GroupResource;
-import io.jarnetes.apiserver.server.errors.ApiException;
-import io.jarnetes.apiserver.server.errors.StatusCause;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
 import io.jarnetes.apiserver.server.registry.ListOptions;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Store;
 import io.jarnetes.apiserver.server.storage.StoredObject;
-import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.LabelSelector;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.registry.core.pods;
 
-import io.jarnetes.apiserver.server.errors.FieldError;
+import io.jarnetes.apiserver.formats.errors.FieldError;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;

@@ -1,9 +1,9 @@
 package io.jarnetes.apiserver.server.registry.core.pods;
 
+import io.jarnetes.apiserver.json.tree.Meta;
+import io.jarnetes.apiserver.json.tree.Semantic;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.InternalForm;
-import io.jarnetes.apiserver.server.tree.Meta;
-import io.jarnetes.apiserver.server.tree.Semantic;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.HashSet;

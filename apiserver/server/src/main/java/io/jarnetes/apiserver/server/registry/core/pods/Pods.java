@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.registry.core.pods;
 
+import io.jarnetes.apiserver.json.tree.Meta;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.declaration.Declaration;
@@ -8,7 +9,6 @@ import io.jarnetes.apiserver.server.registry.selectors.FieldLabels;
 import io.jarnetes.apiserver.server.registry.validation.AddressWarnings;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.storage.StoredObject;
-import io.jarnetes.apiserver.server.tree.Meta;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayDeque;
 import java.util.Deque;

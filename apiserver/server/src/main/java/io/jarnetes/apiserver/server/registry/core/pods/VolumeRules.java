@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.registry.core.pods;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.formats.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.core.volumes.PersistentVolumeClaims;
 import io.jarnetes.apiserver.server.registry.core.volumes.VolumeDrivers;
 import io.jarnetes.apiserver.server.registry.validation.Field;

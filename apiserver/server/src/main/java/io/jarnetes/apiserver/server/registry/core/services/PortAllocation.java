@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.registry.core.services;
 
-import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.jarnetes.apiserver.server.registry.core.services;
 import static io.jarnetes.apiserver.server.registry.core.services.Services.clusterIp;
 import static io.jarnetes.apiserver.server.registry.core.services.Services.type;
 
-import io.jarnetes.apiserver.server.tree.Semantic;
+import io.jarnetes.apiserver.json.tree.Semantic;
 import io.jarnetes.kubemodel.Trees;
 import java.util.HashMap;
 import java.util.HashSet;

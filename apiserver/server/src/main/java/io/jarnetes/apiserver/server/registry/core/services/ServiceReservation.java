@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.registry.core.services;
 
-import io.jarnetes.apiserver.server.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.server.registry.Reservation;
 import io.jarnetes.apiserver.server.storage.etcd.StorageException;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.jarnetes.apiserver.server.registry.core.services;
 
-import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.formats.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.validation.AddressWarnings;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import java.util.List;

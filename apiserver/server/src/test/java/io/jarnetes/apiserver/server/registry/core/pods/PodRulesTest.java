@@ -2,8 +2,8 @@ package io.jarnetes.apiserver.server.registry.core.pods;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.apiserver.server.errors.FieldError;
-import io.jarnetes.apiserver.server.errors.FieldErrors;
+import io.jarnetes.apiserver.formats.errors.FieldError;
+import io.jarnetes.apiserver.formats.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.generic.UpdateRules;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import java.util.List;

@@ -1,8 +1,0 @@
-/**
- * Regular expressions from clients: RE2/J, with the limits that it lacks. {@link GoRegexp} is the
- * surface, and is safe for all threads.
- */
-@NullMarked
-package io.jarnetes.apiserver.server.regexp;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * JSONPath in the dialect of kubectl, for the printer columns of custom resources.
- *
- * <p>Threads: a parsed path never changes, and any thread may use it.
- */
-@NullMarked
-package io.jarnetes.apiserver.server.jsonpath;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Measures kube-apiserver: requests, watches and memory, on an etcd of its own. */
-@NullMarked
-package io.jarnetes.bench.apiserver;
-
-import org.jspecify.annotations.NullMarked;

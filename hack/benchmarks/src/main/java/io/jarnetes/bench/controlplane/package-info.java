@@ -1,5 +1,0 @@
-/** Measures whole control planes: {@code up} beside upstream's programs with the same flags. */
-@NullMarked
-package io.jarnetes.bench.controlplane;
-
-import org.jspecify.annotations.NullMarked;

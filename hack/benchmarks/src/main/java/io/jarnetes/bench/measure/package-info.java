@@ -1,5 +1,0 @@
-/** What all measurements share: the options and programs of a run, latencies, and processes. */
-@NullMarked
-package io.jarnetes.bench.measure;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * Judges figures by their limits, and writes RESULTS.md. Nothing here measures or reads a clock.
- */
-@NullMarked
-package io.jarnetes.bench.report;
-
-import org.jspecify.annotations.NullMarked;

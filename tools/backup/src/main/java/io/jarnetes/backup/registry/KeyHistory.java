@@ -1,0 +1,79 @@
+package io.jarnetes.backup.registry;
+
+import io.jarnetes.backup.InspectException;
+import io.jarnetes.backup.salvage.Marks;
+import io.jarnetes.backup.salvage.SalvagedStore;
+import io.jarnetes.backup.values.ObjectChanges;
+import io.jarnetes.etcd.access.reader.StoreReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Describes the writes of a key, for {@code registry history}. */
+public final class KeyHistory {
+    private KeyHistory() {}
+
+    /**
+     * A write of a key.
+     *
+     * @param by its field managers
+     * @param changed the first two names of the fields that it changed
+     */
+    public record Write(
+            long revision, String event, String by, String changed, @Nullable Marks salvage) {}
+
+    /**
+     * The writes of a key, oldest first.
+     *
+     * @throws InspectException if etcd has none
+     */
+    public static List<Write> of(Registry registry, String key) {
+        StoreReader store = registry.store();
+        List<Write> writes = new ArrayList<>();
+        @Nullable ObjectNode[] last = new ObjectNode[1];
+        store.history(
+                key,
+                pair -> {
+                    ObjectNode before = last[0];
+                    ObjectNode now = registry.object(pair);
+                    Marks marks = writes.isEmpty() ? null : writes.getLast().salvage();
+                    String by = "";
+                    String changed = "";
+                    if (writes.isEmpty() && pair.version() > 1) {
+                        changed =
+                                store instanceof SalvagedStore
+                                        ? "(earlier revisions are lost)"
+                                        : "(earlier revisions are compacted)";
+                    } else if (now == null && !pair.deleted() && registry.readable(pair) == null) {
+                        changed = "(the value can't be read)";
+                    } else if (pair.version() > 1
+                            && marks != null
+                            && (before == null || marks.mayBeOutdated())) {
+                        changed = "(the previous value is unknown)";
+                    } else if (now != null) {
+                        by = String.join(",", ObjectChanges.writers(before, now));
+                        if (before != null) {
+                            changed =
+                                    ObjectChanges.areas(before, now)
+                                            .collect(Collectors.joining(", "));
+                        }
+                    }
+                    writes.add(
+                            new Write(
+                                    pair.revision(),
+                                    pair.created() == 0 && !pair.deleted()
+                                            ? "written"
+                                            : ObjectChanges.event(pair.version()),
+                                    by,
+                                    changed,
+                                    Marks.of(store, pair)));
+                    last[0] = now;
+                });
+        if (writes.isEmpty()) {
+            throw registry.missing(key, 0);
+        }
+        return writes;
+    }
+}

@@ -1,0 +1,58 @@
+package io.jarnetes.backup.values;
+
+import io.jarnetes.text.GoQuote;
+import io.jarnetes.text.Shell;
+import io.jarnetes.text.Utf8;
+import java.util.HexFormat;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Converts between keys, which have a char for each byte, and printable text. Other bytes are
+ * written as {@code \xNN} and a backslash is doubled, so every key has a text of its own, and none
+ * can hide a part of itself or reverse the direction of writing.
+ */
+public final class KeyText {
+    private static final Pattern ESCAPE = Pattern.compile("\\\\(?:\\\\|x(\\p{XDigit}{2}))");
+
+    private KeyText() {}
+
+    public static String of(String key) {
+        StringBuilder text = new StringBuilder(key.length());
+        for (int at = 0; at < key.length(); at++) {
+            char first = key.charAt(at);
+            if (first >= ' ' && first <= '~') {
+                text.append(first).append(first == '\\' ? "\\" : "");
+                continue;
+            }
+            int rune = Utf8.text(key.substring(at, Math.min(at + 4, key.length()))).codePointAt(0);
+            String bytes = Utf8.encode(Character.toString(rune));
+            if (GoQuote.isPrintable(rune) && key.startsWith(bytes, at)) {
+                text.appendCodePoint(rune);
+                at += bytes.length() - 1;
+            } else {
+                text.append("\\x").append(HexFormat.of().toHexDigits((byte) first));
+            }
+        }
+        return text.toString();
+    }
+
+    /** The key of a text. A backslash that begins no escape stands for itself. */
+    public static String parse(String text) {
+        return ESCAPE.matcher(Utf8.encode(text))
+                .replaceAll(escape ->
+                        Matcher.quoteReplacement(
+                                escape.group(1) == null
+                                        ? "\\"
+                                        : Character.toString(
+                                                HexFormat.fromHexDigits(escape.group(1)))));
+    }
+
+    /** The key as one word for a shell; if it isn't printable, for bash and zsh. */
+    public static String quoted(String key) {
+        String text = of(key);
+        return text.contains("\\")
+                ? "$'" + text.replace("'", "\\x27").replace("!", "\\x21") + "'"
+                : Shell.quoted(text);
+    }
+}

@@ -1,5 +1,0 @@
-/** The read-only API of {@code jarnetes open}, with its credentials and the keys that it shows. */
-@NullMarked
-package io.jarnetes.inspect.open;
-
-import org.jspecify.annotations.NullMarked;

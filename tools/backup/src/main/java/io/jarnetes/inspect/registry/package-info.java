@@ -1,5 +1,0 @@
-/** Lists, compares and exports the objects in etcd or a backup, for {@code jarnetes registry}. */
-@NullMarked
-package io.jarnetes.inspect.registry;
-
-import org.jspecify.annotations.NullMarked;

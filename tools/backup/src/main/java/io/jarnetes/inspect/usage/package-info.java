@@ -1,5 +1,0 @@
-/** Measures what fills etcd, for {@code jarnetes registry du} and the console's first screen. */
-@NullMarked
-package io.jarnetes.inspect.usage;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Describes a write to etcd: what it changed, whose object it was, and who made it. */
-@NullMarked
-package io.jarnetes.inspect.writes;
-
-import org.jspecify.annotations.NullMarked;
