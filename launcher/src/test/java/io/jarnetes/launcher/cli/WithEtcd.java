@@ -36,7 +36,7 @@ abstract class WithEtcd {
     @BeforeAll
     void startEtcd(@TempDir Path folder) {
         dir = folder;
-        etcd = Server.start(ServerProgram.OURS, Place.free(dir));
+        etcd = Server.start(ServerProgram.OURS, Place.at(dir.resolve("etcd")));
         env = Map.of("ETCDCTL_ENDPOINTS", etcd.place().clientUrl());
     }
 
