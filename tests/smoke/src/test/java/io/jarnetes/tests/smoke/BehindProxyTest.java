@@ -102,4 +102,17 @@ class BehindProxyTest {
             Eventually.until("the scheduler", () -> asked.contains(connect("api.invalid:443")));
         }
     }
+
+    @Test
+    void etcdctlCallsItsMemberThroughTheProxy() throws IOException {
+        try (Jar _ =
+                start(
+                        "etcdctl",
+                        "--endpoints=etcd.invalid:2379",
+                        "--command-timeout=2m",
+                        "get",
+                        "a")) {
+            Eventually.until("etcdctl", () -> asked.contains(connect("etcd.invalid:2379")));
+        }
+    }
 }

@@ -5,12 +5,16 @@ import io.jarnetes.base.tls.TlsFailures;
 import io.jarnetes.etcd.access.rpc.BlockingConnection;
 import io.jarnetes.etcd.access.rpc.Deadline;
 import io.jarnetes.etcd.access.rpc.Wire;
+import io.jarnetes.net.Urls;
 import io.jarnetes.net.dial.DialRules;
+import io.jarnetes.net.dial.Proxies;
+import io.jarnetes.net.dial.ProxyVariables;
 import io.jarnetes.net.dial.SocketDialer;
 import io.jarnetes.net.dial.TimedSocket;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
@@ -60,7 +64,13 @@ record Dialer(@Nullable SocketTls tls, Duration quiet, Duration patience) {
         int port = endpoint.port();
         TimedSocket socket;
         try {
-            socket = SocketDialer.timed(host, port, deadline.atMost(LONGEST));
+            // Go's gRPC takes HTTPS_PROXY even without TLS.
+            boolean https = tls != null || protocol.equals("h2");
+            URI proxy = ProxyVariables.ofThisProcess().proxy(https, host, port);
+            socket =
+                    proxy == null
+                            ? SocketDialer.timed(host, port, deadline.atMost(LONGEST))
+                            : through(proxy, endpoint, deadline);
         } catch (IOException e) {
             throw dialing(e);
         }
@@ -70,6 +80,24 @@ record Dialer(@Nullable SocketTls tls, Duration quiet, Duration patience) {
                         : wire(secured(socket, host, port, protocol), endpoint, "tls");
         socket.established();
         return wire;
+    }
+
+    private static TimedSocket through(URI proxy, Endpoint endpoint, Deadline deadline)
+            throws IOException {
+        try {
+            int port = Proxies.lookUp(proxy).getFirst().getPort();
+            TimedSocket socket =
+                    SocketDialer.timed(Urls.host(proxy), port, deadline.atMost(LONGEST));
+            try {
+                Proxies.pass(socket, proxy, endpoint.host(), endpoint.port());
+                return socket;
+            } catch (IOException e) {
+                socket.close();
+                throw e;
+            }
+        } catch (IOException e) {
+            throw Proxies.failure(e);
+        }
     }
 
     private static Wire wire(Socket socket, Endpoint endpoint, String security) throws IOException {
