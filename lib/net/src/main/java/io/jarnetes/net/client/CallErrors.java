@@ -80,12 +80,16 @@ final class CallErrors {
         @Override
         public StatusLine parseStatusLine(CharArrayBuffer line) throws ParseException {
             try {
-                return super.parseStatusLine(line);
+                StatusLine status = super.parseStatusLine(line);
+                if (status.getStatusCode() >= 100 && status.getStatusCode() <= 999) {
+                    return status;
+                }
             } catch (ParseException | IllegalArgumentException _) {
-                throw new ParseException(
-                        "net/http: HTTP/1.x transport connection broken: malformed HTTP response "
-                                + GoQuote.of(line.toString()));
+                // Go has one message for every fault of this line.
             }
+            throw new ParseException(
+                    "net/http: HTTP/1.x transport connection broken: malformed HTTP response "
+                            + GoQuote.of(line.toString()));
         }
 
         @Override

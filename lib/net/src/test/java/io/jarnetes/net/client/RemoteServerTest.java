@@ -255,6 +255,8 @@ class RemoteServerTest {
                         + " \"HTTP/-1.1 200\"",
                 "HTTP/1.1 200 OK~A: b~|EOF",
                 "HTTP/1.1 200 OK~Transfer-Encoding: chunked~~5~hi|EOF",
+                "HTTP/1.1 000 OK~~|net/http: HTTP/1.x transport connection broken: malformed HTTP response"
+                        + " \"HTTP/1.1 000 OK\"",
                 "nonsense~~|net/http: HTTP/1.x transport connection broken: malformed HTTP response"
                         + " \"nonsense\"",
                 "HTTP/1.1 200 OK~Content-Length: 9~~hi|EOF",
