@@ -45,7 +45,9 @@ public final class Proxies {
 
     /** Says in Go's words that the proxy can't be reached, or has refused. */
     public static IOException failure(Throwable cause) {
-        return new IOException("proxyconnect tcp: " + cause.getMessage(), cause);
+        // Netty marks the name that the proxy looks up, which would suggest a fault of DNS.
+        String text = String.valueOf(cause.getMessage()).replace("/<unresolved>", "");
+        return new IOException("proxyconnect tcp: " + text, cause);
     }
 
     /** The headers for a request that an HTTP proxy forwards without a tunnel. */

@@ -135,7 +135,7 @@ class ProxiesTest {
     void aRefusalIsReported(String reply, String reason) {
         var _ = play(CONNECT, reply.replace("~", "\r\n"));
         assertThatThrownBy(() -> get(proxy("http://"), "https://far.invalid", LONG))
-                .hasMessageContainingAll("proxyconnect tcp: ", reason);
+                .hasMessageContainingAll("proxyconnect tcp: ", "far.invalid:443", reason);
         var _ = play(CONNECT, reply.replace("~", "\r\n"));
         assertThatThrownBy(dial(proxy("http://"), LONG)::get)
                 .hasMessageContainingAll("proxyconnect tcp: ", reason);
