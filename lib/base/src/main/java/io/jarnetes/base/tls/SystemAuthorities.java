@@ -70,7 +70,7 @@ final class SystemAuthorities {
                         .flatMap(Stream::of);
         // Debian's folder has the bundle again, and two links to each certificate.
         return Stream.concat(bundle, others)
-                .flatMap(SystemAuthorities::real)
+                .map(SystemAuthorities::real)
                 .distinct()
                 .flatMap(file -> inFile(file).stream())
                 .distinct()
@@ -82,11 +82,12 @@ final class SystemAuthorities {
         return names.stream().filter(name -> !name.isEmpty()).map(File::new);
     }
 
-    private static Stream<Path> real(File file) {
+    private static Path real(File file) {
         try {
-            return Stream.of(file.toPath().toRealPath());
+            return file.toPath().toRealPath();
         } catch (IOException e) {
-            return Stream.empty();
+            // A pipe such as /dev/fd/63 has no real path, but can be read.
+            return file.toPath();
         }
     }
 
