@@ -36,7 +36,7 @@
 
   <build>
     <plugins>
-      <!-- The schema comes from two published artifacts; nothing of theirs but it is shipped. -->
+      <!-- The schema comes from published artifacts; nothing of theirs but it is shipped. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
@@ -68,6 +68,43 @@
             <groupId>io.kubernetes</groupId>
             <artifactId>client-java-api</artifactId>
             <version>${kubernetes.java.version}</version>
+            <exclusions>
+              <exclusion>
+                <groupId>*</groupId>
+                <artifactId>*</artifactId>
+              </exclusion>
+            </exclusions>
+          </dependency>
+          <!-- Only for the descriptions of the fields in overlay.txt. -->
+          <dependency>
+            <groupId>io.fabric8</groupId>
+            <artifactId>kubernetes-model-batch</artifactId>
+            <version>${fabric8.version}</version>
+            <classifier>sources</classifier>
+            <exclusions>
+              <exclusion>
+                <groupId>*</groupId>
+                <artifactId>*</artifactId>
+              </exclusion>
+            </exclusions>
+          </dependency>
+          <dependency>
+            <groupId>io.fabric8</groupId>
+            <artifactId>kubernetes-model-core</artifactId>
+            <version>${fabric8.version}</version>
+            <classifier>sources</classifier>
+            <exclusions>
+              <exclusion>
+                <groupId>*</groupId>
+                <artifactId>*</artifactId>
+              </exclusion>
+            </exclusions>
+          </dependency>
+          <dependency>
+            <groupId>io.fabric8</groupId>
+            <artifactId>kubernetes-model-resource</artifactId>
+            <version>${fabric8.version}</version>
+            <classifier>sources</classifier>
             <exclusions>
               <exclusion>
                 <groupId>*</groupId>

@@ -26,6 +26,7 @@ services:
     pull_policy: never
     network_mode: service:network
     entrypoint: [catatonit, -P]
+    stop_signal: SIGTERM
     healthcheck:
       test: [CMD, "true"]
     environment:

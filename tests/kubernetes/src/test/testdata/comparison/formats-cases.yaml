@@ -42,7 +42,7 @@ probes: |
   double || string(double($a)), double($a)
   double || int(double($a)), uint(double($a))
   double double || [double($a), double($b)].min(), [double($a), double($b)].max(), [double($a), double($b)].isSorted(), [double($a), double($b)].sum()
-  index || duration(int($a))
+  index || duration(dyn(int($a)))
   bool || bool($a)
   clause double || $a.format([double($b)])
   clause text || $a.format([$b])

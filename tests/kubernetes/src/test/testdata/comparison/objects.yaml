@@ -2,8 +2,6 @@
 # several where its fields exclude each other. NAME stands for the object's name, NUMBER for a unique
 # number, and SPACE for its namespace. Times are in 2001, which tells them from the servers' own.
 #
-# Beside 1.34, the objects of kinds and versions that it lacks are left out.
-#
 # Servers act on some of these objects once they are stored. So webhooks and policies match only
 # the API group none.example.com, which doesn't exist, and no Service that they name exists.
 parts:
@@ -768,7 +766,7 @@ objects:
     limited: {nominalConcurrencyShares: 1, lendablePercent: 10, borrowingLimitPercent: 20,
       limitResponse: {type: Queue, queuing: {queues: 8, handSize: 2, queueLengthLimit: 10}}}
   status: {conditions: [*condition]}
-- apiVersion: certificates.k8s.io/v1beta1
+- apiVersion: certificates.k8s.io/v1
   kind: ClusterTrustBundle
   spec:
     trustBundle: &anchor |
@@ -780,36 +778,37 @@ objects:
       zq0h6h4b2TAFBgMrZXADQQBkyTgsAeYTr/4l8wKXesa/6Nb7jUMXHhb3ZU/ucN/Y
       zII5TOCfVIdDqdIG3WzLnzbaV31+abvjRVUlv08J8JQF
       -----END CERTIFICATE-----
-- apiVersion: certificates.k8s.io/v1beta1
+- apiVersion: certificates.k8s.io/v1
   kind: ClusterTrustBundle
   metadata: {name: 'example.com:a:NAME'}
   spec: {signerName: example.com/a, trustBundle: *anchor}
-- apiVersion: certificates.k8s.io/v1beta1
+# Not the beta's bare key: upstream's apply loses it if another manager has used v1.
+- apiVersion: certificates.k8s.io/v1
   kind: PodCertificateRequest
   spec:
-    <<: &requester {signerName: example.com/a, podName: a, podUID: u, serviceAccountName: a, serviceAccountUID: u, nodeName: a, nodeUID: u}
+    signerName: example.com/a
+    podName: a
+    podUID: u
+    serviceAccountName: a
+    serviceAccountUID: u
+    nodeName: a
+    nodeUID: u
     maxExpirationSeconds: 7200
     unverifiedUserAnnotations: {example.com/a: b}
     stubPKCS10Request: MH8wMwIBADAAMCowBQYDK2VwAyEAkAsBxph/67X5+Wc7ncRTAzWE8nEZzds3IdC04FJOFG+gADAFBgMrZXADQQCGjCd/9o8N7gTKpfGizhmULSPqEM8X2NTVLotMdDvTyEnCDBzO9YyMwFogfh08q5eI58IUgysiDvxgR+2eTmgO
   status: {conditions: [{<<: *standard, type: Denied}]}
-- apiVersion: certificates.k8s.io/v1beta1
-  kind: PodCertificateRequest
-  spec:
-    <<: *requester
-    pkixPublicKey: MCowBQYDK2VwAyEAkAsBxph/67X5+Wc7ncRTAzWE8nEZzds3IdC04FJOFG8=
-    proofOfPossession: 8MyrVK1dgKFjQHZHTZ+By4bhPMe5EFPl62f6w2UNaLk1wBZC8d/AbDHPOJ6dKFbMxcZZKvbvlY49A0Yg0JEhDQ==
 # Upstream deletes a candidate that hasn't been renewed for 30 minutes.
 - apiVersion: coordination.k8s.io/v1beta1
   kind: LeaseCandidate
   spec: {leaseName: a, binaryVersion: 1.2.0, emulationVersion: 1.1.0, strategy: OldestEmulationVersion, pingTime: *micro,
     renewTime: '2999-02-03T04:05:06.000007Z'}
-- apiVersion: resource.k8s.io/v1beta2
+- apiVersion: resource.k8s.io/v1
   kind: DeviceTaintRule
   spec:
     deviceSelector: {driver: example.com, pool: a, device: b}
     taint: {key: a, value: b, effect: NoSchedule, timeAdded: *time}
   status: {conditions: [*standard]}
-- apiVersion: storagemigration.k8s.io/v1beta1
+- apiVersion: storagemigration.k8s.io/v1
   kind: StorageVersionMigration
   spec: {resource: {group: apps, resource: deployments}}
   status: {resourceVersion: '7', conditions: [{<<: *standard, type: Running}]}

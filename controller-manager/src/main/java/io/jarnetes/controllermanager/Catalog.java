@@ -5,6 +5,7 @@ import io.jarnetes.controllermanager.autoscaling.HorizontalAutoscaler;
 import io.jarnetes.controllermanager.bootstrap.BootstrapSigner;
 import io.jarnetes.controllermanager.bootstrap.TokenCleaner;
 import io.jarnetes.controllermanager.certificates.CertificateControllers;
+import io.jarnetes.controllermanager.certificates.PodRequestCleaner;
 import io.jarnetes.controllermanager.clusterrole.ClusterRoleAggregation;
 import io.jarnetes.controllermanager.daemonset.DaemonSetController;
 import io.jarnetes.controllermanager.deployment.DeploymentController;
@@ -16,6 +17,7 @@ import io.jarnetes.controllermanager.framework.Controller;
 import io.jarnetes.controllermanager.garbage.GarbageCollector;
 import io.jarnetes.controllermanager.job.CronJobController;
 import io.jarnetes.controllermanager.job.JobController;
+import io.jarnetes.controllermanager.migration.MigrationController;
 import io.jarnetes.controllermanager.namespace.NamespaceController;
 import io.jarnetes.controllermanager.node.NodeTtl;
 import io.jarnetes.controllermanager.nodeipam.NodeIpam;
@@ -27,6 +29,7 @@ import io.jarnetes.controllermanager.quota.ResourceQuotaController;
 import io.jarnetes.controllermanager.replicaset.ReplicaSetController;
 import io.jarnetes.controllermanager.resourceclaim.ResourceClaimController;
 import io.jarnetes.controllermanager.rootca.RootCaPublisher;
+import io.jarnetes.controllermanager.rootca.TrustBundlePublisher;
 import io.jarnetes.controllermanager.serviceaccount.ServiceAccountController;
 import io.jarnetes.controllermanager.servicecidr.ServiceCidrController;
 import io.jarnetes.controllermanager.statefulset.StatefulSetController;
@@ -74,25 +77,16 @@ final class Catalog {
                     "legacy-serviceaccount-token-cleaner-controller",
                     "legacy-service-account-token-cleaner");
 
-    /**
-     * Upstream skips these even if they are named, unless it has a cloud or a gate that we refuse.
-     */
+    /** Upstream skips these even if they are named, unless it has a gate that we refuse. */
     private static final Set<String> UPSTREAM_ONLY =
             Set.of(
-                    "service-lb-controller",
-                    "service",
-                    "node-route-controller",
-                    "route",
-                    "cloud-node-lifecycle-controller",
-                    "cloud-node-lifecycle",
-                    "storage-version-migrator-controller",
-                    "storage-version-migrator",
-                    "kube-apiserver-serving-clustertrustbundle-publisher-controller",
-                    "podcertificaterequest-cleaner-controller",
                     "podgroup-protection-controller",
                     "resourcepoolstatusrequest-controller",
                     "storageversion-garbage-collector-controller",
                     "storage-version-gc");
+
+    private static final String TRUST_BUNDLE_PUBLISHER =
+            "kube-apiserver-serving-clustertrustbundle-publisher-controller";
 
     private static final Set<String> EARLY =
             Set.of(
@@ -100,6 +94,7 @@ final class Catalog {
                     "replicaset",
                     "nodelifecycle",
                     "root-ca-cert-publisher",
+                    TRUST_BUNDLE_PUBLISHER,
                     "clusterrole-aggregation",
                     "nodeipam",
                     "service-cidr-controller",
@@ -165,6 +160,12 @@ final class Catalog {
                         "certificatesigningrequest-cleaner-controller",
                         "csrcleaner",
                         CertificateControllers::cleaning),
+                entry(
+                        "podcertificaterequest-cleaner-controller",
+                        "podcertificaterequest-cleaner-controller",
+                        PodRequestCleaner::start),
+                entry(TRUST_BUNDLE_PUBLISHER, TRUST_BUNDLE_PUBLISHER, TrustBundlePublisher::start),
+                entry("storage-version-migrator-controller", "svm", MigrationController::start),
                 entry("disruption-controller", "disruption", DisruptionController::start),
                 entry(
                         "service-cidr-controller",
@@ -268,11 +269,13 @@ final class Catalog {
                 "generic-garbage-collector",
                 "horizontal-pod-autoscaler",
                 "job-controller",
+                "kube-apiserver-serving-clustertrustbundle-publisher",
                 "legacy-service-account-token-cleaner",
                 "namespace-controller",
                 "node-controller",
                 "persistent-volume-binder",
                 "pod-garbage-collector",
+                "podcertificaterequestcleaner",
                 "pv-protection-controller",
                 "pvc-protection-controller",
                 "replicaset-controller",
@@ -283,6 +286,7 @@ final class Catalog {
                 "service-account-controller",
                 "service-cidrs-controller",
                 "statefulset-controller",
+                "storage-version-migrator-controller",
                 "ttl-after-finished-controller",
                 "ttl-controller",
                 "validatingadmissionpolicy-status-controller",

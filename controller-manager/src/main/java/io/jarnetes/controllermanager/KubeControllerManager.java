@@ -194,7 +194,6 @@ public final class KubeControllerManager implements Program {
                     "pv-recycler-minimum-timeout-hostpath=60",
                     "pv-recycler-minimum-timeout-nfs=300",
                     "pv-recycler-timeout-increment-hostpath=30",
-                    "concurrent-service-syncs=1",
                     "concurrent-device-taint-eviction-syncs=8",
                     "concurrent-resourceclaim-syncs=50",
                     "configure-cloud-routes=true",

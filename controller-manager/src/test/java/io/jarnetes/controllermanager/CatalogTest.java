@@ -28,8 +28,16 @@ class CatalogTest {
 
     @Test
     void unknownNamesAreFound() {
-        assertThat(Catalog.unknown(List.of("*", "-tokencleaner", "bogus", "deployment")))
-                .containsExactly("bogus");
+        assertThat(
+                        Catalog.unknown(
+                                List.of(
+                                        "*",
+                                        "-tokencleaner",
+                                        "bogus",
+                                        "deployment",
+                                        "svm",
+                                        "-route")))
+                .containsExactly("bogus", "route");
     }
 
     @Test

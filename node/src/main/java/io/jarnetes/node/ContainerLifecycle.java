@@ -11,6 +11,7 @@ import io.jarnetes.text.GoDuration;
 import io.jarnetes.text.GoQuote;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -279,6 +280,7 @@ final class ContainerLifecycle {
             events.normal(container, "Pulling", "Pulling image " + quoted);
             events.warning(container, "Failed", "Failed to pull image " + quoted + ": " + why);
             events.warning(container, "Failed", "Error: ErrImagePull");
+            nameMissingPullSecrets();
         }
         Duration elapsed = memory.since("pull " + container.name() + " " + image, Duration.ZERO);
         if (context.checks() && memory.waits(elapsed, FAILED_PULL)) {
@@ -292,6 +294,17 @@ final class ContainerLifecycle {
         }
         fail("ImagePullBackOff", backOff);
         return true;
+    }
+
+    private void nameMissingPullSecrets() {
+        List<String> secrets = context.references().missingPullSecrets();
+        if (!secrets.isEmpty()) {
+            events.warning(
+                    null,
+                    "FailedToRetrieveImagePullSecret",
+                    "Unable to retrieve some image pull secrets (%s); attempting to pull the image may not succeed."
+                            .formatted(String.join(", ", secrets)));
+        }
     }
 
     private @Nullable String pullFailure(String image) {

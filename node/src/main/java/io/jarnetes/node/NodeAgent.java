@@ -21,7 +21,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
@@ -289,7 +288,7 @@ final class NodeAgent implements AutoCloseable {
                         addresses.node(),
                         address(pod),
                         simulation,
-                        (resource, name) -> find(resource, pod.namespace(), name),
+                        new ApiLookup(podClient, pod.namespace()),
                         PodResize.isWanted(pod) ? refusal(pod) : null);
         PodLifecycle.Step step = PodLifecycle.step(pod, host, memory, clock.instant());
         try {
@@ -331,16 +330,6 @@ final class NodeAgent implements AutoCloseable {
         events.forget(pod);
         synchronized (addresses) {
             addresses.release(pod.uid());
-        }
-    }
-
-    private Optional<KubeObject> find(Resource resource, String namespace, String name) {
-        try {
-            return podClient.find(resource, namespace, name);
-        } catch (ApiException e) {
-            String message = String.valueOf(e.getMessage());
-            // The Node authorizer may learn of a binding a moment later than the node.
-            throw message.contains("no relationship found") ? ApiException.retryLater(message) : e;
         }
     }
 

@@ -157,6 +157,7 @@ final class NodeObject {
                 "message", message);
     }
 
+    /** Without runningInUserNamespace: the official Java client before 28 refuses such a Node. */
     private static ObjectNode info(String name, String version) {
         String id =
                 java.util

@@ -99,6 +99,11 @@ final class NotRun {
                     .filter(kind -> !PLAIN_VOLUMES.contains(kind))
                     .forEach(kind ->
                             parts.add("the " + kind + " volume " + GoQuote.of(volume.name())));
+            // No certificate is requested, because a signer that runs as a Pod couldn't answer.
+            if (Trees.items(volume.tree(), "projected", "sources").stream()
+                    .anyMatch(source -> Trees.present(source, "podCertificate"))) {
+                parts.add("the podCertificate of volume " + GoQuote.of(volume.name()));
+            }
         }
         if (container.security("runAsNonRoot").asBoolean(false)
                 && !container.security("runAsUser").isNumber()) {

@@ -40,7 +40,15 @@ final class PodConditions {
                 phase.equals("Succeeded")
                         ? "PodCompleted"
                         : phase.equals("Failed") ? "PodFailed" : "";
-        set(SANDBOX, sandbox && ended.isEmpty(), "", "");
+        if (sandbox && ended.isEmpty()) {
+            set(SANDBOX, true, "", "");
+        } else {
+            set(
+                    SANDBOX,
+                    false,
+                    "PodSandboxNotReady",
+                    sandbox ? "pod sandbox is not ready" : "no pod sandbox exists");
+        }
         if (uninitialized.isEmpty()) {
             set("Initialized", true, phase.equals("Succeeded") ? ended : "", "");
         } else {

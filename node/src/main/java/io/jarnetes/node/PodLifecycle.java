@@ -209,18 +209,7 @@ final class PodLifecycle {
             fail("FailedMount", failure);
             memory.retry(failure);
         }
-        if (!failures.isEmpty() || lacksDevices() || hasTooLongHostName()) {
-            return false;
-        }
-        List<String> secrets = references.missingPullSecrets();
-        if (!secrets.isEmpty()) {
-            events.warning(
-                    null,
-                    "FailedToRetrieveImagePullSecret",
-                    "Unable to retrieve some image pull secrets (%s); attempting to pull the image may not succeed."
-                            .formatted(String.join(", ", secrets)));
-        }
-        return true;
+        return failures.isEmpty() && !lacksDevices() && !hasTooLongHostName();
     }
 
     private boolean lacksDevices() {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.VolumeRules;
 import io.jarnetes.kubemodel.KubeObject;
+import io.jarnetes.kubemodel.LabelSelector;
 import io.jarnetes.kubemodel.NodeSelector;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
@@ -34,10 +35,12 @@ import tools.jackson.databind.JsonNode;
  */
 final class References {
 
-    /** Reads an object of the pod's namespace, or of none, from the API server. */
-    @FunctionalInterface
+    /** Reads from the API server. */
     interface Lookup {
+        /** An object of the pod's namespace, or of none. */
         Optional<KubeObject> find(Resource resource, String name);
+
+        List<KubeObject> trustBundles(String signerName);
     }
 
     /** The volume with the ServiceAccount's token is in nearly every pod, and costs no request. */
@@ -217,7 +220,8 @@ final class References {
                         .flatMap(source ->
                                 Stream.of(
                                         files(Resource.CONFIG_MAPS, source.path("configMap")),
-                                        files(Resource.SECRETS, source.path("secret"))))
+                                        files(Resource.SECRETS, source.path("secret")),
+                                        trustBundle(source.path("clusterTrustBundle"))))
                         .flatMap(Optional::stream)
                         .distinct()
                         .toList();
@@ -248,6 +252,26 @@ final class References {
                 .filter(key -> !object.at("data").has(key) && !object.at("binaryData").has(key))
                 .findFirst()
                 .map(key -> lacks + key);
+    }
+
+    private Optional<String> trustBundle(JsonNode source) {
+        if (!source.isObject() || Trees.flag(source, "optional")) {
+            return Optional.empty();
+        }
+        String name = Trees.text(source, "name");
+        if (!name.isEmpty()) {
+            return find(Resource.CLUSTER_TRUST_BUNDLES, name).isPresent()
+                    ? Optional.empty()
+                    : Optional.of(
+                            "while getting ClusterTrustBundle: clustertrustbundle.certificates.k8s.io %s not found"
+                                    .formatted(GoQuote.of(name)));
+        }
+        LabelSelector selector = LabelSelector.of(source.path("labelSelector"));
+        return lookup.trustBundles(Trees.text(source, "signerName")).stream()
+                        .anyMatch(selector::matches)
+                ? Optional.empty()
+                : Optional.of(
+                        "combination of signerName and labelSelector matched zero ClusterTrustBundles");
     }
 
     private static String notFound(Resource resource, String name) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The nodes to simulate.
  *
  * @param nodes each with its name and credentials
- * @param kubeletVersion the kubelet version that they report, such as {@code v1.36.2}
+ * @param kubeletVersion the kubelet version that they report, such as {@code v1.37.3}
  * @param volumes credentials of an administrator, to simulate volumes too; null for none
  * @param logs where the nodes serve logs; port 0 for a free one
  * @param tainted whether they register with a taint that keeps Pods away

@@ -1,5 +1,6 @@
 package io.jarnetes.node;
 
+import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.objects.storage.PersistentVolume;
 import io.jarnetes.kubemodel.objects.storage.PersistentVolumeClaim;
 import io.jarnetes.kubemodel.objects.storage.StorageClass;
@@ -12,8 +13,18 @@ interface VolumeFolders {
     /** The name by which StorageClasses refer to the provisioner. */
     String provisioner();
 
-    /** The {@code volumeBindingMode} of the default StorageClass. */
+    /** The name of the StorageClass that a new cluster gets. */
+    default String className() {
+        return VolumeSetup.DEFAULT_CLASS;
+    }
+
+    /** The {@code volumeBindingMode} of that class. */
     String bindingMode();
+
+    /** Whether a volume that names this provisioner is really one of its own. */
+    default boolean owns(KubeObject volume) {
+        return true;
+    }
 
     /** Why the claim can't get a folder; empty if it can. */
     Optional<String> refusal(PersistentVolumeClaim claim, StorageClass storageClass);

@@ -77,13 +77,26 @@ public final class VolumeProvisioner implements AutoCloseable {
         this(kubeconfig, client -> new SimulatedFolders(), version, time, log, supervisor);
     }
 
-    /** A provisioner of folders on real workers, with an administrator's kubeconfig. */
+    /**
+     * A provisioner of folders on real workers, with an administrator's kubeconfig.
+     *
+     * @param forCourses whether its class is {@code local-path}, instead of the default one
+     */
     public static VolumeProvisioner forWorkers(
-            KubeConfig kubeconfig, ServerTime time, Log log, Supervisor supervisor)
+            KubeConfig kubeconfig,
+            boolean forCourses,
+            ServerTime time,
+            Log log,
+            Supervisor supervisor)
             throws IOException {
         String version = SimulatedNodesConfig.KUBELET_VERSION;
         return new VolumeProvisioner(
-                kubeconfig, WorkerFolders::new, version, time, log, supervisor);
+                kubeconfig,
+                client -> new WorkerFolders(client, forCourses),
+                version,
+                time,
+                log,
+                supervisor);
     }
 
     private VolumeProvisioner(
@@ -312,7 +325,8 @@ public final class VolumeProvisioner implements AutoCloseable {
     }
 
     private boolean ours(KubeObject volume) {
-        return volume.annotation(VolumeRules.PROVISIONED_BY).equals(folders.provisioner());
+        return volume.annotation(VolumeRules.PROVISIONED_BY).equals(folders.provisioner())
+                && folders.owns(volume);
     }
 
     /** Deletes a released volume of ours, and reports another's that came after its claim. */

@@ -11,9 +11,9 @@ import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Sets up a new cluster for volumes: the default StorageClass, and the role of the provisioner's
- * account. The role's binding also marks that this has been done, so that a user's deletion or
- * change of the class isn't undone at the next start.
+ * Sets up a new cluster for volumes: a StorageClass, and the role of the provisioner's account. The
+ * role's binding also marks that this has been done, so that a user's deletion or change of the
+ * class isn't undone at the next start.
  */
 final class VolumeSetup {
 
@@ -69,11 +69,12 @@ final class VolumeSetup {
             return;
         }
         // A cluster that already has StorageClasses keeps its own default.
-        if (administrator
-                .get(Resource.STORAGE_CLASSES.path() + "?limit=1")
-                .path("items")
-                .isEmpty()) {
-            create(Resource.STORAGE_CLASSES, defaultClass());
+        if (!isDefault()
+                || administrator
+                        .get(Resource.STORAGE_CLASSES.path() + "?limit=1")
+                        .path("items")
+                        .isEmpty()) {
+            create(Resource.STORAGE_CLASSES, storageClass());
         }
         create(Resource.CLUSTER_ROLE_BINDINGS, binding());
     }
@@ -88,14 +89,19 @@ final class VolumeSetup {
         }
     }
 
-    private ObjectNode defaultClass() {
+    private boolean isDefault() {
+        return folders.className().equals(DEFAULT_CLASS);
+    }
+
+    private ObjectNode storageClass() {
+        ObjectNode metadata = Json.of("name", folders.className());
+        if (isDefault()) {
+            metadata.putObject("annotations")
+                    .put("storageclass.kubernetes.io/is-default-class", "true");
+        }
         return Json.of(
                 "metadata",
-                Json.of(
-                        "name",
-                        DEFAULT_CLASS,
-                        "annotations",
-                        Json.of("storageclass.kubernetes.io/is-default-class", "true")),
+                metadata,
                 "provisioner",
                 folders.provisioner(),
                 "reclaimPolicy",
@@ -103,7 +109,7 @@ final class VolumeSetup {
                 "volumeBindingMode",
                 folders.bindingMode(),
                 "allowVolumeExpansion",
-                true);
+                isDefault());
     }
 
     private static ObjectNode binding() {

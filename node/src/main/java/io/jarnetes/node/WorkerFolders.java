@@ -30,14 +30,30 @@ final class WorkerFolders implements VolumeFolders {
     private static final String MOUNT = "/volumes";
 
     private final ApiClient client;
+    private final boolean forCourses;
 
-    WorkerFolders(ApiClient client) {
+    /**
+     * @param forCourses whether to use the names of Rancher's provisioner, which courses assume
+     */
+    WorkerFolders(ApiClient client, boolean forCourses) {
         this.client = client;
+        this.forCourses = forCourses;
     }
 
     @Override
     public String provisioner() {
-        return "jarnetes.io/local-path";
+        return forCourses ? "rancher.io/local-path" : "jarnetes.io/local-path";
+    }
+
+    @Override
+    public String className() {
+        return forCourses ? "local-path" : VolumeSetup.DEFAULT_CLASS;
+    }
+
+    /** A student may have installed Rancher's provisioner too. */
+    @Override
+    public boolean owns(KubeObject volume) {
+        return !forCourses || volume.finalizers().contains(FINALIZER);
     }
 
     @Override

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -87,14 +86,12 @@ final class LifecycleTranscript implements Transcripts.Interpreter {
     private List<String> step(double seconds) {
         Instant now = BEGIN.plusMillis(Math.round(seconds * 1000));
         memory = memory.save().next(now);
-        References.Lookup lookup =
-                (resource, name) -> Optional.ofNullable(objects.get(resource.kind() + "/" + name));
         var host =
                 new PodLifecycle.Host(
                         "192.168.49.3",
                         "10.200.0.2",
                         new Simulation(checks, images, WorkerAdvice.LAB),
-                        lookup,
+                        new FakeLookup(objects),
                         null);
         PodLifecycle.Step step = PodLifecycle.step(new Pod(pod), host, memory, now);
         List<String> out = new ArrayList<>();

@@ -3,12 +3,15 @@ package io.jarnetes.node;
 import static io.jarnetes.kubeclient.TestObjects.object;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.TestObjects;
 import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.objects.Pod;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,8 +49,16 @@ class PodLifecycleTest {
                 "192.168.49.3",
                 "10.200.0.2",
                 new Simulation(true),
-                (resource, name) -> {
-                    throw new AssertionError("a request for " + name);
+                new References.Lookup() {
+                    @Override
+                    public Optional<KubeObject> find(Resource resource, String name) {
+                        throw new AssertionError("a request for " + name);
+                    }
+
+                    @Override
+                    public List<KubeObject> trustBundles(String signerName) {
+                        throw new AssertionError("a request for " + signerName);
+                    }
                 },
                 refusal);
     }
@@ -232,5 +243,23 @@ class PodLifecycleTest {
     void aConditionWithoutATimeGetsOne() {
         Pod pod = with(POD, "{'status': {'conditions': [{'type': 'Ready', 'status': 'True'}]}}");
         assertThat(running(pod).condition("Ready").lastTransitionTime()).isEqualTo(NOW.toString());
+    }
+
+    @Test
+    void aPodCertificateIsAssumedToBeIssuedAndAnEventSaysSo() {
+        Pod pod =
+                with(
+                        new Pod(TestObjects.pod("p")),
+                        """
+                        {'status': null, 'spec': {
+                          'containers': [{'name': 'c', 'image': 'web', 'volumeMounts': [{'name': 'v'}]}],
+                          'volumes': [{'name': 'v', 'projected': {'sources': [{'podCertificate': {'signerName': 'x.io/s'}}]}}]}}
+                        """);
+        assertThat(step(pod, Instant.EPOCH).events())
+                .filteredOn(event -> event.reason().equals("Started"))
+                .singleElement()
+                .extracting(PodEvents.Event::message)
+                .asString()
+                .contains("Not checked: the podCertificate of volume \"v\".");
     }
 }

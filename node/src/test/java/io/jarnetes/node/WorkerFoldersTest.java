@@ -37,7 +37,7 @@ class WorkerFoldersTest {
 
     WorkerFoldersTest() throws IOException {
         client = ApiClient.connect(server.config(), "test");
-        folders = new WorkerFolders(client);
+        folders = new WorkerFolders(client, false);
         store.put(Resource.NODES, object("{metadata: {name: w}}"));
     }
 

@@ -343,8 +343,8 @@ public final class PkiDirectory {
 
     PkiException noCertificates() {
         return new PkiException(
-                "%s holds no certificates; create them with `jarnetes pki init --out %s`"
-                        .formatted(dir, dir));
+                "%s holds no certificates; create them with `jarnetes pki init --out DIR`"
+                        .formatted(dir));
     }
 
     /**

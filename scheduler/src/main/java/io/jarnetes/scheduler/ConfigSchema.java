@@ -40,7 +40,7 @@ final class ConfigSchema {
             filter v1.PluginSet postFilter v1.PluginSet preScore v1.PluginSet score v1.PluginSet \
             reserve v1.PluginSet permit v1.PluginSet preBind v1.PluginSet bind v1.PluginSet \
             postBind v1.PluginSet multiPoint v1.PluginSet placementGenerate v1.PluginSet \
-            placementScore v1.PluginSet
+            placementScore v1.PluginSet podGroupPostFilter v1.PluginSet
             PluginSet enabled []v1.Plugin disabled []v1.Plugin
             Plugin name string weight int32
             PluginConfig name string args any

@@ -189,16 +189,36 @@ final class ConfigValidation {
                         "\"System\"",
                         "when .defaultConstraints are not empty");
             }
-            if (name.equals("VolumeBinding") && !args.path("shape").isEmpty()) {
+            if (name.equals("VolumeBinding")) {
+                shape(where + ".args.shape", args.path("shape"));
+            }
+            if (name.equals("InterPodAffinity")) {
+                upTo(100, where + ".args", args, "hardPodAffinityWeight");
+            }
+        }
+    }
+
+    private void shape(String path, JsonNode points) {
+        for (int i = 1; i < points.size(); i++) {
+            long utilization = number(points.path(i), "utilization", 0);
+            if (utilization <= number(points.path(i - 1), "utilization", 0)) {
                 invalid(
-                        where + ".args.shape",
-                        args.path("shape").toString().replace("\"u", "\"U").replace("\"s", "\"S"),
-                        "unexpected field `shape`, remove it or turn on the feature gate StorageCapacityScoring");
+                        path + "[" + i + "].utilization",
+                        utilization,
+                        "values must be sorted in increasing order");
+                break;
             }
-            long hard = number(args, "hardPodAffinityWeight", 0);
-            if (name.equals("InterPodAffinity") && (hard < 0 || hard > 100)) {
-                invalid(where + ".args.hardPodAffinityWeight", hard, "not in valid range [0, 100]");
-            }
+        }
+        for (int i = 0; i < points.size(); i++) {
+            upTo(100, path + "[" + i + "]", points.path(i), "utilization");
+            upTo(10, path + "[" + i + "]", points.path(i), "score");
+        }
+    }
+
+    private void upTo(int most, String path, JsonNode tree, String field) {
+        long value = number(tree, field, 0);
+        if (value < 0 || value > most) {
+            invalid(path + "." + field, value, "not in valid range [0, " + most + "]");
         }
     }
 

@@ -21,22 +21,22 @@ record PluginSelection(JsonNode plugins) {
     private static final Map<String, List<String>> POINTS =
             """
             DefaultBinder bind
-            DefaultPreemption preEnqueue postFilter
-            DynamicResources preEnqueue preFilter filter postFilter score reserve preBind
+            DefaultPreemption preEnqueue postFilter podGroupPostFilter
+            DynamicResources preEnqueue preFilter filter postFilter score reserve preBind podGroupPostFilter
             ImageLocality score
             InterPodAffinity preFilter filter preScore score
             NodeAffinity preFilter filter preScore score
             NodeDeclaredFeatures preFilter filter
-            NodeName filter
+            NodeName preFilter filter
             NodePorts preFilter filter
             NodeResourcesBalancedAllocation preScore score
             NodeResourcesFit preFilter filter preScore score placementScore
-            NodeUnschedulable filter
+            NodeUnschedulable preFilter filter
             NodeVolumeLimits preFilter filter
             PodTopologySpread preFilter filter preScore score
             PrioritySort queueSort
             SchedulingGates preEnqueue
-            TaintToleration filter preScore score
+            TaintToleration preFilter filter preScore score
             VolumeBinding preFilter filter preScore score reserve preBind
             VolumeRestrictions preFilter filter
             VolumeZone preFilter filter

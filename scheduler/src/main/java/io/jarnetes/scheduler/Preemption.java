@@ -36,7 +36,7 @@ final class Preemption {
     /**
      * @param node null if eviction doesn't help
      * @param victims the pods to evict from it
-     * @param message why eviction doesn't help; empty if it does
+     * @param message where eviction helps, or why it doesn't
      * @param tried whether preemption was tried; false if the pod may not preempt, or not again yet
      */
     record Result(@Nullable NodeInfo node, List<PodInfo> victims, String message, boolean tried) {}
@@ -103,7 +103,7 @@ final class Preemption {
                                 .thenComparingLong(Candidate::sum)
                                 .thenComparingInt(candidate -> candidate.victims().size())
                                 .thenComparing(Candidate::oldest, Comparator.reverseOrder()))
-                .map(best -> new Result(best.node(), best.victims(), "", true))
+                .map(best -> new Result(best.node(), best.victims(), message(best), true))
                 .orElseGet(() -> none(message(cluster.nodes().size(), reasons), true));
     }
 
@@ -115,6 +115,11 @@ final class Preemption {
 
     private static Result none(String message, boolean tried) {
         return new Result(null, List.of(), message, tried);
+    }
+
+    private static String message(Candidate best) {
+        return "preemption: found a potential placement for pod on node %s, preempting %d victims"
+                .formatted(best.node().name(), best.victims().size());
     }
 
     private static String message(int nodes, List<String> reasons) {

@@ -179,15 +179,11 @@ final class SchedulingLoop implements Runnable {
         Preemption.Result preemption = Preemption.find(pod, profile, cluster, diagnosis);
         NodeInfo node = preemption.node();
         String message = diagnosis.message(cluster.nodes().size());
-        if (diagnosis.refused() && diagnosis.plugins().equals(ClaimGate.PLUGIN)) {
-            // Upstream's plugin has kept no claims when it refuses a pod.
-            message +=
-                    " " + DynamicResources.NO_CLAIMS.afterFilters() + ", " + preemption.message();
-        } else if (diagnosis.refused()) {
+        if (diagnosis.refused() && !diagnosis.plugins().equals(ClaimGate.PLUGIN)) {
             message += NO_NODE_TO_FREE;
-        } else if (node == null) {
-            message +=
-                    " " + devices.afterFilters() + ", " + preemption.message() + devices.advice();
+        } else {
+            message += " " + preemption.message();
+            message += node == null && !diagnosis.refused() ? devices.advice() : "";
         }
         String nominated = node == null ? "" : node.name();
         boolean tried = preemption.tried() && !diagnosis.refused();

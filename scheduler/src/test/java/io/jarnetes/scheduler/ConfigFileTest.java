@@ -250,7 +250,9 @@ class ConfigFileTest {
                     profiles: [{plugins: {bind: {disabled: [{name: "*"}]}}}] | at least one bind plugin is needed
                     profiles: [{plugins: {multiPoint: {disabled: [{name: SchedulingGates}]}}}] | disabling SchedulingGates is not supported yet
                     profiles: [{plugins: {preBind: {disabled: [{name: VolumeBinding}]}}}] | VolumeBinding needs its step preBind
-                    profiles: [{pluginConfig: [{name: VolumeBinding, args: {shape: [{score: 1}]}}]}] | [{"Score":1}]: unexpected field `shape`
+                    profiles: [{pluginConfig: [{name: VolumeBinding, args: {shape: [{score: 11}]}}]}] | shape[0].score: Invalid value: 11: not in valid range [0, 10]
+                    profiles: [{pluginConfig: [{name: VolumeBinding, args: {shape: [{}, {}]}}]}] | shape[1].utilization: Invalid value: 0: values must be sorted in increasing order
+                    profiles: [{plugins: {podGroupPostFilter: {enabled: [{name: NodeName}]}}}] | does not extend PodGroupPostFilterPlugin plugin
                     profiles: [{plugins: {filter: {enabled: [{name: ImageLocality}]}}}] | plugin "ImageLocality" does not extend FilterPlugin plugin
                     extenders: [{urlPrefix: x}] | extenders are not supported yet
                     profiles: [{plugins: {filter: {enabled: [{name: Mine}]}}}] | "Mine" does not exist

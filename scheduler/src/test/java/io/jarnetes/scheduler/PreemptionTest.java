@@ -61,7 +61,9 @@ class PreemptionTest {
                         node("n1", of("a", 50, "1"), of("b", 10, "1")),
                         node("n2", of("c", 60, "2")));
         assertThat(result.victims()).extracting(PodInfo::key).containsExactly("ns/b");
-        assertThat(result.message()).isEmpty();
+        assertThat(result.message())
+                .isEqualTo(
+                        "preemption: found a potential placement for pod on node n1, preempting 1 victims");
     }
 
     @Test

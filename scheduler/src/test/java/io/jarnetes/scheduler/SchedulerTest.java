@@ -46,7 +46,7 @@ class SchedulerTest {
         world.settle();
         world.pod("p", "2", "");
         String message =
-                "0/1 nodes are available: 1 Insufficient cpu. no new claims to deallocate,"
+                "0/1 nodes are available: 1 Insufficient cpu."
                         + " preemption: 0/1 nodes are available: 1 Preemption is not helpful"
                         + " for scheduling.";
 

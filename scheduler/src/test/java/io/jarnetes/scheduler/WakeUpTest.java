@@ -168,11 +168,11 @@ class WakeUpTest {
         waiting("1", ", resourceClaims: [{name: gpu, resourceClaimName: c}]");
         assertThat(refusal())
                 .contains(
-                        "request r: device class gpu does not exist. no new claims to deallocate, preemption: 0/2 nodes are available: 2 Preemption is not helpful");
+                        "request r: device class gpu does not exist. preemption: 0/2 nodes are available: 2 Preemption is not helpful");
 
         world.put(Resource.DEVICE_CLASSES, "{metadata: {name: gpu}}");
         assertThat(refusal())
-                .contains("2 cannot allocate all claims. still not schedulable")
+                .contains("2 cannot allocate all claims. preemption:")
                 .doesNotContain("Jarnetes");
         world.put(Resource.RESOURCE_SLICES, "{metadata: {name: s}}");
         assertThat(refusal()).contains("replace it with upstream's");

@@ -39,7 +39,8 @@ final class AutoscalerStatus {
     }
 
     /** Notes the target's size, and drops the metrics of the last round. */
-    void observed(int replicas) {
+    void observed(long generation, int replicas) {
+        tree.put("observedGeneration", generation);
         set(Reason.GOT_SCALE);
         tree.remove("currentReplicas");
         Trees.putCount(tree, "currentReplicas", replicas);
@@ -52,6 +53,7 @@ final class AutoscalerStatus {
 
     void rescaled(int replicas) {
         set(Reason.RESCALED.with(replicas));
+        set(replicas == 0 ? Reason.SCALED_TO_ZERO : Reason.NOT_SCALED_TO_ZERO);
         desired(replicas);
         tree.put("lastScaleTime", KubeObject.time(now));
     }

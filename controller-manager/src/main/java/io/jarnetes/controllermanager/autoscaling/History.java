@@ -21,6 +21,9 @@ final class History {
 
     private final List<Change> changes = new ArrayList<>();
 
+    /** Whether it has scaled to zero, which its status may not say yet if the write has failed. */
+    boolean scaledToZero;
+
     History(int replicas, Instant now) {
         recommended.put(replicas, now);
     }

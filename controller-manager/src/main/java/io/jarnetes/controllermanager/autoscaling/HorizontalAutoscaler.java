@@ -30,6 +30,7 @@ public final class HorizontalAutoscaler {
 
     private static final String ACCOUNT = "horizontal-pod-autoscaler";
     private static final int WRITE_ATTEMPTS = 5;
+    private static final String BELOW_MINIMUM = "Current number of replicas below Spec.MinReplicas";
 
     private record Decision(int replicas, String reason) {}
 
@@ -127,10 +128,17 @@ public final class HorizontalAutoscaler {
                         .path(autoscaler.namespace(), autoscaler.targetName(), "scale");
         Scale scale = new Scale(KubeObject.of(client.get(path)));
         int current = scale.replicas();
-        status.observed(current);
+        status.observed(autoscaler.generation(), current);
         History history =
                 histories.computeIfAbsent(
                         autoscaler.key(), key -> new History(current, clock.instant()));
+        history.scaledToZero =
+                current == 0
+                        && (history.scaledToZero
+                                || autoscaler.conditionTrue(Reason.SCALED_TO_ZERO.condition()));
+        if (history.scaledToZero) {
+            status.set(Reason.SCALED_TO_ZERO);
+        }
         Decision decision = decide(autoscaler, scale, history, status);
         if (decision == null) {
             return;
@@ -147,6 +155,7 @@ public final class HorizontalAutoscaler {
             }
             events.normal(autoscaler, "SuccessfulRescale", event);
             status.rescaled(decision.replicas());
+            history.scaledToZero = decision.replicas() == 0;
         } catch (ApiException e) {
             events.warning(autoscaler, "FailedRescale", event + "; error: " + e.getMessage());
             status.set(Reason.NOT_RESCALED.with(e.getMessage()));
@@ -160,7 +169,8 @@ public final class HorizontalAutoscaler {
             History history,
             AutoscalerStatus status) {
         int current = scale.replicas();
-        if (current == 0) {
+        // A target that somebody else has scaled to zero is meant to stay off.
+        if (current == 0 && !(history.scaledToZero && wakesFromZero(autoscaler))) {
             status.set(Reason.DISABLED);
             return new Decision(0, "");
         }
@@ -168,9 +178,8 @@ public final class HorizontalAutoscaler {
             return new Decision(
                     autoscaler.maxReplicas(), "Current number of replicas above Spec.MaxReplicas");
         }
-        if (current < autoscaler.minReplicas()) {
-            return new Decision(
-                    autoscaler.minReplicas(), "Current number of replicas below Spec.MinReplicas");
+        if (current > 0 && current < autoscaler.minReplicas()) {
+            return new Decision(autoscaler.minReplicas(), BELOW_MINIMUM);
         }
         Proposal proposal = recommender.recommend(autoscaler, scale, status).orElse(null);
         if (proposal == null) {
@@ -182,7 +191,17 @@ public final class HorizontalAutoscaler {
                         ? proposal.metric() + " above target"
                         : proposed < current ? "All metrics below target" : "";
         Behavior behavior = new Behavior(autoscaler, settings, history, clock.instant());
-        return new Decision(behavior.apply(current, proposed, status), reason);
+        // From zero, the rate limit may allow less than a minimum that was raised meanwhile.
+        int replicas =
+                Math.max(behavior.apply(current, proposed, status), autoscaler.minReplicas());
+        return new Decision(replicas, reason.isEmpty() && current == 0 ? BELOW_MINIMUM : reason);
+    }
+
+    /** Only the metrics of objects and external ones have a value without pods. */
+    private static boolean wakesFromZero(HorizontalPodAutoscaler autoscaler) {
+        return autoscaler.minReplicas() > 0
+                || autoscaler.metrics().stream()
+                        .anyMatch(metric -> metric.type().matches("Object|External"));
     }
 
     /** The target's own controller writes its status all the time, so conflicts are common. */

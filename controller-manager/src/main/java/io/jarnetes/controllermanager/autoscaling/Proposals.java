@@ -183,10 +183,13 @@ final class Proposals {
     /** For a value that falls as ready pods are added, such as a latency. */
     private Proposal total(Metric metric, double value, String name) throws MetricException {
         double ratio = value / Sample.millis(metric.targetValue());
+        int current = target.scale().replicas();
         int replicas =
-                tolerance.covers(ratio)
-                        ? target.scale().replicas()
-                        : (int) Math.ceil(ratio * target.readyPods());
+                current == 0
+                        ? (int) Math.ceil(ratio)
+                        : tolerance.covers(ratio)
+                                ? current
+                                : (int) Math.ceil(ratio * target.readyPods());
         return new Proposal(replicas, name, current(metric, "value", value));
     }
 

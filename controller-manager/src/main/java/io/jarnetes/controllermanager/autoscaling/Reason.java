@@ -2,7 +2,7 @@ package io.jarnetes.controllermanager.autoscaling;
 
 import org.jspecify.annotations.Nullable;
 
-/** A state of one of an autoscaler's three conditions, in upstream's words. */
+/** A state of one of an autoscaler's conditions, in upstream's words. */
 record Reason(String condition, boolean holds, String name, String message) {
 
     static final Reason GOT_SCALE =
@@ -74,6 +74,19 @@ record Reason(String condition, boolean holds, String name, String message) {
                     true,
                     "ScaleDownLimit",
                     "the desired replica count is decreasing faster than the maximum scale rate");
+
+    static final Reason SCALED_TO_ZERO =
+            new Reason(
+                    "ScaledToZero",
+                    true,
+                    "ScaledToZero",
+                    "the HPA controller scaled the workload to zero");
+    static final Reason NOT_SCALED_TO_ZERO =
+            new Reason(
+                    "ScaledToZero",
+                    false,
+                    "NotScaledToZero",
+                    "the HPA controller did not scale the workload to zero");
 
     private static Reason able(boolean holds, String name, String message) {
         return new Reason("AbleToScale", holds, name, message);

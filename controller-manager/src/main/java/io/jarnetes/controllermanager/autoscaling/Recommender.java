@@ -133,13 +133,14 @@ final class Recommender {
                         .map(KubeObject::key)
                         .filter(key -> scalesAny(key, selected))
                         .sorted()
+                        .limit(2)
                         .toList();
         if (scaling.size() > 1) {
             throw refuse(
                     autoscaler,
                     status,
                     "AmbiguousSelector",
-                    "pods by selector %s are controlled by multiple HPAs: [%s]"
+                    "pods by selector %s are controlled by more than one HPA (e.g. [%s])"
                             .formatted(scale.selector(), String.join(" ", scaling)));
         }
         return new Target(scale, selector, selected);

@@ -3,6 +3,7 @@ package io.jarnetes.controllermanager.disruption;
 import io.jarnetes.controllermanager.framework.Controller;
 import io.jarnetes.controllermanager.framework.ControllerContext;
 import io.jarnetes.controllermanager.framework.Keyed;
+import io.jarnetes.controllermanager.framework.Tunable;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.EventRecorder;
@@ -56,7 +57,9 @@ public final class DisruptionController {
         Map<String, Informer> owners = new HashMap<>();
         OWNERS.forEach(resource -> owners.put(resource.kind(), context.informer(resource)));
         this.expectedPods = new ExpectedPods(client, owners);
-        this.keyed = new Keyed(context, "disruption", 1, this::reconcile).watch(budgets);
+        this.keyed =
+                new Keyed(context, "disruption", Tunable.DISRUPTION_SYNCS, this::reconcile)
+                        .watch(budgets);
         pods.handle(new PodHandler());
         owners.values().forEach(informer -> informer.handle(new OwnerHandler()));
     }

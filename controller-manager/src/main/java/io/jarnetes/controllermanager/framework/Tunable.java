@@ -15,6 +15,7 @@ public record Tunable<T>(String flag, T initial, String usage) {
     public static final Tunable<Integer> CRON_JOB_SYNCS = syncs("cron-job", 5);
     public static final Tunable<Integer> DAEMON_SET_SYNCS = syncs("daemonset", 2);
     public static final Tunable<Integer> DEPLOYMENT_SYNCS = syncs("deployment", 5);
+    public static final Tunable<Integer> DISRUPTION_SYNCS = syncs("disruption", 1);
     public static final Tunable<Integer> ENDPOINTS_SYNCS = syncs("endpoint", 5);
     public static final Tunable<Integer> ENDPOINT_SLICE_SYNCS = syncs("service-endpoint", 5);
     public static final Tunable<Integer> MIRRORING_SYNCS =
@@ -183,6 +184,7 @@ public record Tunable<T>(String flag, T initial, String usage) {
                     CRON_JOB_SYNCS,
                     DAEMON_SET_SYNCS,
                     DEPLOYMENT_SYNCS,
+                    DISRUPTION_SYNCS,
                     ENDPOINTS_SYNCS,
                     ENDPOINT_SLICE_SYNCS,
                     MIRRORING_SYNCS,

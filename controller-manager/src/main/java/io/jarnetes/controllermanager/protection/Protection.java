@@ -5,6 +5,7 @@ import io.jarnetes.controllermanager.framework.ControllerContext;
 import io.jarnetes.controllermanager.framework.Keyed;
 import io.jarnetes.controllermanager.framework.ListPage;
 import io.jarnetes.kubeclient.ApiClient;
+import io.jarnetes.kubeclient.ReconcileLoop;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubeclient.informers.Informer;
 import io.jarnetes.kubemodel.Json;
@@ -53,7 +54,14 @@ public final class Protection {
                                 || usedOnServer(client, claim);
         Protection protection =
                 new Protection(client, claims, "kubernetes.io/pvc-protection", used);
-        return new Keyed(context, "pvcprotection", 5, protection::reconcile)
+        UnusedCondition unused = new UnusedCondition(client, context.clock(), context.log());
+        ReconcileLoop.Reconciler<String> both =
+                key -> {
+                    protection.reconcile(key);
+                    claims.get(key)
+                            .ifPresent(claim -> unused.update(claim, pods.byIndex(BY_CLAIM, key)));
+                };
+        return new Keyed(context, "pvcprotection", 5, both)
                 .watch(claims)
                 .watch(pods, pod -> new Pod(pod).claimKeys())
                 .start();

@@ -1,4 +1,4 @@
-/** The ConfigMap {@code kube-root-ca.crt} of every namespace, which pods mount. */
+/** Publishes the API server's CA for pods to mount: in ConfigMaps, and as a ClusterTrustBundle. */
 @NullMarked
 package io.jarnetes.controllermanager.rootca;
 

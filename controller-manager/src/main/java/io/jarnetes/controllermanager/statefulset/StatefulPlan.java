@@ -183,22 +183,27 @@ final class StatefulPlan {
     }
 
     /**
-     * Deletes one pod with an old template, going from the highest ordinal down to the partition.
+     * Deletes pods with an old template, going from the highest ordinal down to the partition, as
+     * far as maxUnavailable allows. Pods that are unavailable anyway are all replaced at once. An
+     * ordered set has none of those when it gets here.
      */
     private void update() {
-        for (int i = end() - 1; i - start() >= set.partition(); i--) {
-            Pod pod = pods.get(i);
-            if (pod != null
-                    && !pod.deleting()
-                    && !pod.label(Revisions.HASH_LABEL).equals(updateName)) {
-                if (!delete.contains(pod)) {
-                    delete.add(pod);
-                }
-                leaving++;
-                return;
+        Map<Integer, Pod> present = pods.subMap(start(), true, end(), false).descendingMap();
+        long unavailable =
+                end() - start() - present.values().stream().filter(this::healthy).count();
+        long allowed = set.maxUnavailable() - unavailable;
+        for (Map.Entry<Integer, Pod> entry : present.entrySet()) {
+            Pod pod = entry.getValue();
+            if (entry.getKey() - start() < set.partition()
+                    || pod.deleting()
+                    || pod.label(Revisions.HASH_LABEL).equals(updateName)
+                    || (healthy(pod) && allowed <= 0)) {
+                continue;
             }
-            if (!healthy(pod)) {
-                return;
+            allowed -= healthy(pod) ? 1 : 0;
+            leaving++;
+            if (!delete.contains(pod)) {
+                delete.add(pod);
             }
         }
     }
@@ -221,8 +226,7 @@ final class StatefulPlan {
             }
         }
         int wanted = end() - start();
-        boolean complete =
-                updated == wanted && ready == wanted && pods.size() == wanted && set.rolling();
+        boolean complete = updated == wanted && ready == wanted && pods.size() == wanted;
         status.put("observedGeneration", set.generation());
         status.put("replicas", pods.size());
         Trees.putCount(status, "readyReplicas", ready);

@@ -289,7 +289,7 @@ class MetricScalingTest {
         autoscaler("second", CPU.replace("50", "10"));
         assertThat(active("second").message())
                 .isEqualTo(
-                        "pods by selector app=web are controlled by multiple HPAs: [ns/h ns/second]");
+                        "pods by selector app=web are controlled by more than one HPA (e.g. [ns/h ns/second])");
         assertThat(replicas()).isEqualTo(1);
     }
 
@@ -314,5 +314,77 @@ class MetricScalingTest {
         workload("90");
         assertThat(scale(CPU)).isEqualTo(replicas);
         assertThat(world.get(HPA, "h").condition("AbleToScale").reason()).isEqualTo(reason);
+    }
+
+    private void queue(int length) {
+        answer(EXTERNAL + "queue", "{value: '" + length + "'}");
+        world.advance(Duration.ofHours(1));
+    }
+
+    private void startWithMinimumOfZero(String target) {
+        workload("0");
+        answer(EXTERNAL + "queue", "{value: '10'}");
+        assertThat(
+                        scale(
+                                "{type: External, external: {metric: {name: Queue}, target: {"
+                                        + target
+                                        + ": 10}}}"))
+                .isOne();
+        world.edit(HPA, "h", "{spec: {minReplicas: 0}}");
+        world.settle();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"value", "averageValue"})
+    void anExternalMetricScalesToZeroAndBack(String target) {
+        startWithMinimumOfZero(target);
+        assertThat(world.get(HPA, "h").observedGeneration())
+                .isPositive()
+                .isEqualTo(world.get(HPA, "h").generation());
+        queue(0);
+        assertThat(replicas()).isZero();
+        assertThat(world.get(HPA, "h").conditionTrue("ScaledToZero")).isTrue();
+        world.delete(Resource.PODS, "p0");
+        world.status(Resource.DEPLOYMENTS, "web", "{status: {replicas: 0}}");
+        queue(0);
+        assertThat(active("h").reason()).isEqualTo("ValidMetricFound");
+        queue(25);
+        assertThat(replicas()).isEqualTo(3);
+        assertThat(world.get(HPA, "h").condition("ScaledToZero").reason())
+                .isEqualTo("NotScaledToZero");
+    }
+
+    @Test
+    void aTargetThatAUserScaledToZeroStaysThere() {
+        startWithMinimumOfZero("value");
+        world.edit(Resource.DEPLOYMENTS, "web", "{spec: {replicas: 0}}");
+        queue(25);
+        assertThat(replicas()).isZero();
+        assertThat(active("h").reason()).isEqualTo("ScalingDisabled");
+    }
+
+    @Test
+    void aRaisedMinimumWakesTheTarget() {
+        startWithMinimumOfZero("value");
+        queue(0);
+        answer(EXTERNAL + "queue", "{value: '90'}");
+        world.edit(HPA, "h", "{spec: {minReplicas: 6}}");
+        world.settle();
+        assertThat(replicas()).isEqualTo(6);
+    }
+
+    @Test
+    void aFailedWriteDoesNotLoseTheConditionThatWakesTheTarget() {
+        startWithMinimumOfZero("value");
+        world.server().hold(HPA);
+        world.edit(HPA, "h", "{metadata: {labels: {newer: than-the-informer}}}");
+        queue(0);
+        queue(0);
+        assertThat(replicas()).isZero();
+        assertThat(world.get(HPA, "h").conditionTrue("ScaledToZero")).isFalse();
+        world.server().release(HPA);
+        world.settle();
+        queue(0);
+        assertThat(world.get(HPA, "h").conditionTrue("ScaledToZero")).isTrue();
     }
 }

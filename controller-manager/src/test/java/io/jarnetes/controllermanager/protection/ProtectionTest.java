@@ -3,8 +3,10 @@ package io.jarnetes.controllermanager.protection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.controllermanager.framework.World;
+import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.Trees;
+import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -159,5 +161,50 @@ class ProtectionTest {
         world.put(user, metadata + field.formatted("silver") + "}");
         world.until(
                 "the class to go", () -> world.gone(Resource.VOLUME_ATTRIBUTES_CLASSES, "gold"));
+    }
+
+    private String unused() {
+        world.settle();
+        return world.get(Resource.PERSISTENT_VOLUME_CLAIMS, "data").condition("Unused").reason();
+    }
+
+    @Test
+    void aBoundClaimTellsSinceWhenItIsUnused() {
+        world.put(Resource.PERSISTENT_VOLUME_CLAIMS, "{metadata: {namespace: ns, name: data}}");
+        world.start(Protection::claims);
+        assertThat(unused()).isEmpty();
+        world.status(Resource.PERSISTENT_VOLUME_CLAIMS, "data", "{status: {phase: Bound}}");
+        assertThat(unused()).isEqualTo("NoPodsUsingPVC");
+        world.put(
+                Resource.PODS,
+                "{metadata: {namespace: ns, name: p}, spec: {volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]}}");
+        assertThat(unused()).isEqualTo("PodUsingPVC");
+
+        world.advance(Duration.ofHours(1));
+        world.status(Resource.PODS, "p", "{status: {phase: Succeeded}}");
+        world.advance(Duration.ofHours(1));
+        world.delete(Resource.PODS, "p");
+        assertThat(unused()).isEqualTo("NoPodsUsingPVC");
+        assertThat(
+                        world.get(Resource.PERSISTENT_VOLUME_CLAIMS, "data")
+                                .condition("Unused")
+                                .lastTransitionTime())
+                .isEqualTo("2026-01-01T01:00:00Z");
+    }
+
+    @Test
+    void aForbiddenConditionIsNotTriedAgain() {
+        world.put(
+                Resource.PERSISTENT_VOLUME_CLAIMS,
+                "{metadata: {namespace: ns, name: data, finalizers: ["
+                        + CLAIM
+                        + "]}, status: {phase: Bound}}");
+        world.server()
+                .refuse(ask ->
+                        ask.subresource().equals("status")
+                                ? ApiException.of(403, Trees.object())
+                                : null);
+        world.start(Protection::claims);
+        assertThat(world.server().writes()).hasSize(1);
     }
 }

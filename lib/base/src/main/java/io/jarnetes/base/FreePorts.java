@@ -68,6 +68,9 @@ public final class FreePorts {
         IOException last = null;
         for (long tick = now; tick < now + MAX_TRIES; tick++) {
             int port = FIRST + Math.floorMod(tick, END - FIRST);
+            if (isUsual(port)) {
+                continue;
+            }
             var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
             ServerSocket socket = new ServerSocket();
             try {
@@ -81,6 +84,11 @@ public final class FreePorts {
             }
         }
         throw new IOException("no free port between " + FIRST + " and " + END, last);
+    }
+
+    /** Whether Kubernetes' programs or the members of a later start want this port by default. */
+    private static boolean isUsual(int port) {
+        return (port >= 10_248 && port <= 10_259) || port % 10_000 == 2379;
     }
 
     private static void claim(InetSocketAddress address) throws SocketException {

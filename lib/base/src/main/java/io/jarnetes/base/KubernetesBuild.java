@@ -6,8 +6,13 @@ import io.jarnetes.base.metrics.Metrics;
 public final class KubernetesBuild {
 
     public static final String MAJOR = "1";
-    public static final String MINOR = "36";
-    public static final String VERSION = "v" + MAJOR + "." + MINOR + ".2";
+    public static final String MINOR = "37";
+
+    /** The exam lab has images of two patch releases, so that its cluster can be upgraded. */
+    private static final String PATCH =
+            System.getenv().getOrDefault("JARNETES_KUBERNETES_PATCH", "3");
+
+    public static final String VERSION = "v" + MAJOR + "." + MINOR + "." + PATCH;
     public static final String TREE_STATE = "clean";
     public static final String DATE = "2026-01-01T00:00:00Z";
     public static final String COMPILER = "javac";

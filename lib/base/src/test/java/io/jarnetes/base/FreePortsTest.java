@@ -45,6 +45,16 @@ class FreePortsTest {
         }
     }
 
+    /** The search begins at port 10,240, plus one for every 10 ms. */
+    @Test
+    void theDefaultPortsOfOurProgramsStayFree() throws IOException {
+        try (ServerSocket kubelet = FreePorts.hold(80);
+                ServerSocket etcd = FreePorts.hold(121_390)) {
+            assertThat(kubelet.getLocalPort()).isGreaterThan(10_259);
+            assertThat(etcd.getLocalPort()).isGreaterThan(22_379);
+        }
+    }
+
     @Test
     void aHeldPortCannotBeBoundByOthers() throws IOException {
         try (ServerSocket held = FreePorts.hold();

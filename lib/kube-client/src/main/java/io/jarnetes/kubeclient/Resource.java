@@ -4,6 +4,7 @@ import io.jarnetes.kubemodel.KubeObject;
 import io.jarnetes.kubemodel.OwnerReference;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /**
  * A type of object as the API serves it, and the paths of its objects.
@@ -73,6 +74,27 @@ public record Resource(
                     "certificatesigningrequests",
                     "CertificateSigningRequest",
                     false);
+    public static final Resource CLUSTER_TRUST_BUNDLES =
+            new Resource(
+                    "certificates.k8s.io",
+                    "v1",
+                    "clustertrustbundles",
+                    "ClusterTrustBundle",
+                    false);
+    public static final Resource POD_CERTIFICATE_REQUESTS =
+            new Resource(
+                    "certificates.k8s.io",
+                    "v1",
+                    "podcertificaterequests",
+                    "PodCertificateRequest",
+                    true);
+    public static final Resource STORAGE_VERSION_MIGRATIONS =
+            new Resource(
+                    "storagemigration.k8s.io",
+                    "v1",
+                    "storageversionmigrations",
+                    "StorageVersionMigration",
+                    false);
     public static final Resource SERVICE_CIDRS =
             new Resource("networking.k8s.io", "v1", "servicecidrs", "ServiceCIDR", false);
     public static final Resource IP_ADDRESSES =
@@ -126,7 +148,13 @@ public record Resource(
 
     /** Whether a server may lack this resource, because it emulates an older version. */
     public boolean optional() {
-        return group.equals("resource.k8s.io") || equals(VOLUME_ATTRIBUTES_CLASSES);
+        return group.equals("resource.k8s.io")
+                || List.of(
+                                VOLUME_ATTRIBUTES_CLASSES,
+                                CLUSTER_TRUST_BUNDLES,
+                                POD_CERTIFICATE_REQUESTS,
+                                STORAGE_VERSION_MIGRATIONS)
+                        .contains(this);
     }
 
     /** {@code v1} or {@code apps/v1}. */

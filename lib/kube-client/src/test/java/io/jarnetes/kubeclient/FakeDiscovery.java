@@ -46,7 +46,9 @@ final class FakeDiscovery {
                                 "namespaced",
                                 one.namespaced(),
                                 "verbs",
-                                List.of("create", "delete", "get", "list", "patch", "watch")));
+                                List.of(
+                                        "create", "delete", "get", "list", "patch", "update",
+                                        "watch")));
             }
         }
         return Json.of("kind", "APIResourceList", "resources", served);

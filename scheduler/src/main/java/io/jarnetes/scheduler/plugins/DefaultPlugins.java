@@ -38,6 +38,7 @@ public final class DefaultPlugins {
                 weighted(new NodeScores.TaintTolerationScore("TaintToleration"), 3),
                 weighted(new NodeAffinity(arguments.addedAffinity()), 2),
                 weighted(new NodeScores.Allocated("NodeResourcesFit", arguments.fit()), 1),
+                weighted(new StorageCapacityScore("VolumeBinding", arguments.storage()), 1),
                 weighted(new PodTopologySpread(arguments.spread()), 2),
                 weighted(
                         new InterPodAffinity(

@@ -90,11 +90,6 @@ public record DynamicResources(List<KubeObject> claims, Set<String> classes, boo
         return places.stream().allMatch(place -> place.matches(node.name(), node.labels()));
     }
 
-    /** What upstream's plugin says after no node has fitted. */
-    public String afterFilters() {
-        return claims.isEmpty() ? "no new claims to deallocate" : "still not schedulable";
-    }
-
     /** Ends the message if upstream's scheduler might have placed the pod; otherwise empty. */
     public String advice() {
         return unallocated().stream().anyMatch(claim -> anyDevices || requests(claim).isEmpty())

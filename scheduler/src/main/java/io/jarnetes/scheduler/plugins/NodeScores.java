@@ -2,7 +2,9 @@ package io.jarnetes.scheduler.plugins;
 
 import io.jarnetes.kubemodel.Taint;
 import io.jarnetes.kubemodel.Toleration;
+import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.parts.Container;
+import io.jarnetes.kubemodel.parts.PodVolume;
 import io.jarnetes.scheduler.framework.NodeInfo;
 import io.jarnetes.scheduler.framework.PodInfo;
 import io.jarnetes.scheduler.framework.Resources;
@@ -108,31 +110,13 @@ final class NodeScores {
 
         private long score(long used, long all) {
             if (!arguments.shape().isEmpty()) {
-                return shaped(used > all ? MAX_SCORE : used * MAX_SCORE / all);
+                return arguments.shape().score(used, all);
             }
             boolean most = arguments.most();
             if (used > all) {
                 return most ? MAX_SCORE : 0;
             }
             return (most ? used : all - used) * MAX_SCORE / all;
-        }
-
-        /** Interpolates linearly between the points. */
-        private long shaped(long utilization) {
-            PluginArguments.Point before = arguments.shape().getFirst();
-            for (PluginArguments.Point point : arguments.shape()) {
-                if (utilization <= point.utilization()) {
-                    long width = point.utilization() - before.utilization();
-                    return width == 0
-                            ? point.score()
-                            : before.score()
-                                    + (point.score() - before.score())
-                                            * (utilization - before.utilization())
-                                            / width;
-                }
-                before = point;
-            }
-            return before.score();
         }
     }
 
@@ -190,6 +174,11 @@ final class NodeScores {
             for (List<Container> containers :
                     List.of(pod.pod().initContainers(), pod.pod().containers())) {
                 containers.forEach(container -> images.add(normalized(container.image())));
+            }
+            for (PodVolume volume : pod.pod().volumes()) {
+                if (Trees.present(volume.tree(), "image")) {
+                    images.add(normalized(Trees.text(volume.tree(), "image", "reference")));
+                }
             }
             Map<String, Long> having = new HashMap<>();
             for (String image : images) {

@@ -13,12 +13,16 @@ import io.jarnetes.scheduler.framework.Verdict;
 import io.jarnetes.scheduler.framework.Volumes;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** Gives a node no more volumes of a CSI driver than its CSINode allows. */
+/**
+ * Gives a node no more volumes of a CSI driver than its CSINode allows, and none if the driver is
+ * missing there and asks for that.
+ */
 final class NodeVolumeLimits implements FilterPlugin {
 
     private static final Verdict TOO_MANY =
@@ -39,26 +43,52 @@ final class NodeVolumeLimits implements FilterPlugin {
     @Override
     public @Nullable NodeFilter prepare(PodInfo pod, Snapshot cluster) {
         Volumes volumes = cluster.volumes();
-        if (pod.mounts().isEmpty() || volumes.all(Resource.CSI_NODES).isEmpty()) {
+        if (pod.mounts().isEmpty()) {
             return null;
         }
         Set<Attachable> wanted = of(pod, volumes);
-        if (wanted.isEmpty()) {
+        List<String> required =
+                wanted.stream()
+                        .map(Attachable::driver)
+                        .filter(driver -> isRequired(driver, volumes))
+                        .sorted()
+                        .toList();
+        if (wanted.isEmpty() || (required.isEmpty() && volumes.all(Resource.CSI_NODES).isEmpty())) {
             return null;
         }
         Map<String, Set<Attachable>> attached = attached(volumes);
-        return node ->
-                fits(wanted, node, attached.getOrDefault(node.name(), Set.of()), volumes)
-                        ? Verdict.FITS
-                        : TOO_MANY;
+        return node -> {
+            Map<String, Long> limits = limits(node, volumes);
+            for (String driver : required) {
+                if (!limits.containsKey(driver)) {
+                    return Verdict.unschedulable(
+                            driver + " CSI driver is not installed on the node");
+                }
+            }
+            return limits.isEmpty()
+                            || fits(
+                                    wanted,
+                                    node,
+                                    attached.getOrDefault(node.name(), Set.of()),
+                                    limits,
+                                    volumes)
+                    ? Verdict.FITS
+                    : TOO_MANY;
+        };
+    }
+
+    private static boolean isRequired(String driver, Volumes volumes) {
+        return volumes.find(Resource.CSI_DRIVERS, driver)
+                .filter(found -> found.flag("spec", "preventPodSchedulingIfMissing"))
+                .isPresent();
     }
 
     private static boolean fits(
-            Set<Attachable> wanted, NodeInfo node, Set<Attachable> attached, Volumes volumes) {
-        Map<String, Long> limits = limits(node, volumes);
-        if (limits.isEmpty()) {
-            return true;
-        }
+            Set<Attachable> wanted,
+            NodeInfo node,
+            Set<Attachable> attached,
+            Map<String, Long> limits,
+            Volumes volumes) {
         Set<Attachable> used = new HashSet<>();
         node.pods().forEach(other -> used.addAll(of(other, volumes)));
         Set<Attachable> all = new HashSet<>(used);
@@ -72,15 +102,15 @@ final class NodeVolumeLimits implements FilterPlugin {
                                 <= limits.getOrDefault(driver, Long.MAX_VALUE));
     }
 
+    /** The drivers that are installed on the node, each with its limit. */
     private static Map<String, Long> limits(NodeInfo node, Volumes volumes) {
         Map<String, Long> limits = new HashMap<>();
         JsonNode csiNode =
                 volumes.find(Resource.CSI_NODES, node.name()).map(KubeObject::tree).orElse(null);
         for (JsonNode driver : Trees.at(csiNode, "spec", "drivers")) {
-            Long count = Trees.optional(driver, "allocatable", "count");
-            if (count != null) {
-                limits.put(Trees.text(driver, "name"), count);
-            }
+            limits.put(
+                    Trees.text(driver, "name"),
+                    Trees.number(driver, Long.MAX_VALUE, "allocatable", "count"));
         }
         return limits;
     }

@@ -23,6 +23,7 @@ import tools.jackson.databind.JsonNode;
  *     without preferences
  * @param spread of PodTopologySpread
  * @param addedAffinity of NodeAffinity: applies to all pods in addition to their own
+ * @param storage how VolumeBinding scores the used share of volumes and free storage
  * @param limits of VolumeBinding and DefaultPreemption
  */
 public record PluginArguments(
@@ -32,15 +33,10 @@ public record PluginArguments(
         boolean ignorePreferred,
         Spread spread,
         JsonNode addedAffinity,
+        Shape storage,
         Profile.Limits limits) {
 
     public static final PluginArguments DEFAULT = of(Trees.array());
-
-    /**
-     * A point of the function by which RequestedToCapacityRatio scores; both values are from 0 to
-     * 100.
-     */
-    record Point(long utilization, long score) {}
 
     /**
      * @param most whether to prefer full nodes over empty ones
@@ -52,7 +48,7 @@ public record PluginArguments(
     record Fit(
             boolean most,
             Map<String, Integer> resources,
-            List<Point> shape,
+            Shape shape,
             Set<String> ignored,
             Set<String> ignoredGroups) {
 
@@ -81,6 +77,7 @@ public record PluginArguments(
         JsonNode affinity = byPlugin.getOrDefault("InterPodAffinity", none);
         JsonNode spread = byPlugin.getOrDefault("PodTopologySpread", none);
         JsonNode balance = byPlugin.getOrDefault("NodeResourcesBalancedAllocation", none);
+        JsonNode binding = byPlugin.getOrDefault("VolumeBinding", none);
         List<String> balanced = new ArrayList<>();
         balance.path("resources").forEach(one -> balanced.add(Trees.scalar(one, "name")));
         List<TopologySpreadConstraint> constraints =
@@ -92,9 +89,10 @@ public record PluginArguments(
                 Trees.flag(affinity, "ignorePreferredTermsOfExistingPods"),
                 new Spread(!Trees.scalar(spread, "defaultingType").equals("List"), constraints),
                 byPlugin.getOrDefault("NodeAffinity", none).path("addedAffinity"),
-                limits(
-                        byPlugin.getOrDefault("VolumeBinding", none),
-                        byPlugin.getOrDefault("DefaultPreemption", none)));
+                binding.path("shape").isEmpty()
+                        ? Shape.PREFER_FREE
+                        : Shape.of(binding.path("shape")),
+                limits(binding, byPlugin.getOrDefault("DefaultPreemption", none)));
     }
 
     /** The same, but no node is a candidate for preemption. */
@@ -106,6 +104,7 @@ public record PluginArguments(
                 ignorePreferred,
                 spread,
                 addedAffinity,
+                storage,
                 new Profile.Limits(limits.binding(), 0, 0));
     }
 
@@ -122,22 +121,16 @@ public record PluginArguments(
         for (JsonNode one : strategy.path("resources")) {
             resources.put(Trees.scalar(one, "name"), Math.max(1, Trees.integer(one, 1, "weight")));
         }
-        List<Point> shape = new ArrayList<>();
-        if (Trees.scalar(strategy, "type").equals("RequestedToCapacityRatio")) {
-            // In the file, scores go from 0 to 10.
-            for (JsonNode one : Trees.at(strategy, "requestedToCapacityRatio", "shape")) {
-                shape.add(
-                        new Point(
-                                Trees.integer(one, 0, "utilization"),
-                                10L * Trees.integer(one, 0, "score")));
-            }
-        }
+        Shape shape =
+                Trees.scalar(strategy, "type").equals("RequestedToCapacityRatio")
+                        ? Shape.of(Trees.at(strategy, "requestedToCapacityRatio", "shape"))
+                        : Shape.NONE;
         return new Fit(
                 Trees.scalar(strategy, "type").equals("MostAllocated"),
                 resources.isEmpty()
                         ? Map.of(Resources.CPU, 1, Resources.MEMORY, 1)
                         : Map.copyOf(resources),
-                List.copyOf(shape),
+                shape,
                 new HashSet<>(Trees.texts(args, "ignoredResources")),
                 new HashSet<>(Trees.texts(args, "ignoredResourceGroups")));
     }

@@ -11,15 +11,20 @@ import io.jarnetes.kubemodel.objects.storage.StorageClass;
 import io.jarnetes.scheduler.framework.NodeInfo;
 import io.jarnetes.scheduler.framework.Volumes;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The nodes for which a claim can get a new volume.
  *
  * @param allowed by its class, and by an earlier choice of a node
- * @param spacious with enough free storage, as far as the class's CSI driver tells
+ * @param pools those with room for it; null if they aren't known
  */
-record Provisioning(Predicate<NodeInfo> allowed, Predicate<NodeInfo> spacious) {
+record Provisioning(Predicate<NodeInfo> allowed, @Nullable List<Pool> pools) {
+
+    /** The free storage that a CSIStorageCapacity reports for some nodes. */
+    record Pool(LabelSelector topology, long freeBytes) {}
 
     private static final String NO_PROVISIONER = "kubernetes.io/no-provisioner";
 
@@ -28,9 +33,8 @@ record Provisioning(Predicate<NodeInfo> allowed, Predicate<NodeInfo> spacious) {
                 .filter(storageClass -> !storageClass.provisioner().equals(NO_PROVISIONER))
                 .map(storageClass ->
                         new Provisioning(
-                                allowed(claim, storageClass),
-                                spacious(claim, storageClass, volumes)))
-                .orElse(new Provisioning(_ -> false, _ -> false));
+                                allowed(claim, storageClass), pools(claim, storageClass, volumes)))
+                .orElse(new Provisioning(_ -> false, List.of()));
     }
 
     private static Predicate<NodeInfo> allowed(
@@ -43,24 +47,39 @@ record Provisioning(Predicate<NodeInfo> allowed, Predicate<NodeInfo> spacious) {
                         && (topologies == null || topologies.matches(node.name(), node.labels()));
     }
 
-    private static Predicate<NodeInfo> spacious(
+    /** Null if the class's driver doesn't publish its capacity. */
+    private static @Nullable List<Pool> pools(
             PersistentVolumeClaim claim, StorageClass storageClass, Volumes volumes) {
         boolean published =
                 volumes.find(Resource.CSI_DRIVERS, storageClass.provisioner())
                         .filter(driver -> driver.flag("spec", "storageCapacity"))
                         .isPresent();
         if (!published) {
-            return _ -> true;
+            return null;
         }
-        List<LabelSelector> topologies =
-                volumes.all(Resource.CSI_STORAGE_CAPACITIES).stream()
-                        .filter(capacity ->
-                                capacity.text("storageClassName").equals(storageClass.name()))
-                        .filter(capacity ->
-                                largestVolume(capacity).compareTo(claim.requested()) >= 0)
-                        .map(capacity -> LabelSelector.of(capacity.at("nodeTopology")))
-                        .toList();
-        return node -> topologies.stream().anyMatch(topology -> topology.matches(node.labels()));
+        return volumes.all(Resource.CSI_STORAGE_CAPACITIES).stream()
+                .filter(capacity -> capacity.text("storageClassName").equals(storageClass.name()))
+                .filter(capacity -> largestVolume(capacity).compareTo(claim.requested()) >= 0)
+                .map(capacity ->
+                        new Pool(
+                                LabelSelector.of(capacity.at("nodeTopology")),
+                                Quantity.at(capacity.tree(), "capacity").longValue()))
+                .toList();
+    }
+
+    /** Whether the node has enough free storage, as far as the class's CSI driver tells. */
+    boolean spacious(NodeInfo node) {
+        return pools == null || freeBytes(node).isPresent();
+    }
+
+    /** The size of the node's largest pool; empty if none is known. */
+    OptionalLong freeBytes(NodeInfo node) {
+        return pools == null
+                ? OptionalLong.empty()
+                : pools.stream()
+                        .filter(pool -> pool.topology().matches(node.labels()))
+                        .mapToLong(Pool::freeBytes)
+                        .max();
     }
 
     private static Quantity largestVolume(KubeObject capacity) {

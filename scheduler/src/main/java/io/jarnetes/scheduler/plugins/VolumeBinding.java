@@ -45,7 +45,7 @@ public final class VolumeBinding implements FilterPlugin {
      * @param volumes existing volumes that suit it, the best first
      * @param provisioning where it can get a new volume if none of these can be used
      */
-    private record Open(
+    record Open(
             PersistentVolumeClaim claim,
             List<PersistentVolume> volumes,
             Provisioning provisioning) {}
@@ -151,7 +151,7 @@ public final class VolumeBinding implements FilterPlugin {
      * The part of the choice that doesn't depend on the node. Claims that request the least choose
      * first.
      */
-    private static List<Open> open(List<PersistentVolumeClaim> claims, Volumes volumes) {
+    static List<Open> open(List<PersistentVolumeClaim> claims, Volumes volumes) {
         return claims.stream()
                 .filter(claim -> !VolumeRules.completed(claim))
                 .sorted(Comparator.comparing(PersistentVolumeClaim::requested))
@@ -192,7 +192,7 @@ public final class VolumeBinding implements FilterPlugin {
      *
      * @return why one of them gets no volume on this node; empty if all do
      */
-    private static String choose(List<Open> open, NodeInfo node, List<Choice> choices) {
+    static String choose(List<Open> open, NodeInfo node, List<Choice> choices) {
         Set<String> taken = new HashSet<>();
         for (Open one : open) {
             PersistentVolume volume =
@@ -205,7 +205,7 @@ public final class VolumeBinding implements FilterPlugin {
                 taken.add(volume.name());
             } else if (!one.provisioning().allowed().test(node)) {
                 return NOTHING_TO_BIND;
-            } else if (!one.provisioning().spacious().test(node)) {
+            } else if (!one.provisioning().spacious(node)) {
                 return NO_SPACE;
             }
             choices.add(new Choice(one.claim(), volume));

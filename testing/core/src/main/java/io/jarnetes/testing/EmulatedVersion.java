@@ -27,7 +27,7 @@ final class EmulatedVersion {
                         .matcher(client.raw("/version"));
         if (!minor.find() || !version.matches("(kube=)?v?1\\." + minor.group(1) + "(\\D.*)?")) {
             throw new JarnetesException(
-                    "-D%s=%s: the control plane doesn't emulate this version; choose one of 1.33, 1.34, 1.35 and 1.36, and a runtime as new as this library"
+                    "-D%s=%s: the control plane doesn't emulate this version; choose one from 1.33 to 1.37, and a runtime as new as this library"
                             .formatted(PROPERTY, version));
         }
     }

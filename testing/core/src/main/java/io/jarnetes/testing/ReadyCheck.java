@@ -10,6 +10,8 @@ import java.util.stream.Stream;
  */
 final class ReadyCheck {
 
+    private static final String MIGRATION = "storagemigration.k8s.io/StorageVersionMigration";
+
     private ReadyCheck() {}
 
     static boolean isReady(Tree item, Controllers controllers) {
@@ -49,6 +51,8 @@ final class ReadyCheck {
                     !item.text("spec", "type").equals("LoadBalancer")
                             || !status.list("loadBalancer", "ingress").isEmpty();
             case "certificates.k8s.io/CertificateSigningRequest" -> status.has("certificate");
+            case "certificates.k8s.io/PodCertificateRequest" -> holds(item, "Issued");
+            case MIGRATION -> holds(item, "Succeeded") && !holds(item, "Running");
             case "Endpoints" -> hasAddresses(item.list("subsets"));
             default ->
                     (isBuiltIn(item.group()) && !condition(item, "Ready").has())
@@ -56,12 +60,12 @@ final class ReadyCheck {
         };
     }
 
-    /** Whether a Pod has ended or a Job has failed, and no owner may replace it. */
+    /** Whether a Pod has ended or a Job or migration has failed, and no owner may replace it. */
     static boolean hasEndedForGood(Tree item) {
         boolean ended =
                 switch (item.groupKind()) {
                     case "Pod" -> item.text("status", "phase").matches("Succeeded|Failed");
-                    case "batch/Job" -> holds(item, "Failed");
+                    case "batch/Job", MIGRATION -> holds(item, "Failed");
                     default -> false;
                 };
         return ended && isAlive(item) && item.list("metadata", "ownerReferences").isEmpty();

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.RequestConfigBuilder;
+import io.fabric8.kubernetes.client.dsl.PodResource;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -92,6 +94,7 @@ class FailureReporterTest {
                 .containsOnlyOnce("WatchListClient=false")
                 .containsOnlyOnce("webhook for Toy has only simulated Pods. To serve it")
                 .containsOnlyOnce("this NetworkPolicy is not enforced")
+                .containsOnlyOnce("so there is nowhere to run a command")
                 .contains("create shops in ", "redirectWebhooks")
                 .doesNotContain("--workers");
         assertThat(output).doesNotContain("ShopCase.passes", "ShopCase.aborted");
@@ -173,6 +176,15 @@ class FailureReporterTest {
                     client,
                     "default",
                     "networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: a}, spec: {podSelector: {}}");
+            create(
+                    client,
+                    "default",
+                    "v1, kind: Pod, metadata: {name: db}, spec: {nodeName: node-0, containers: [{name: c, image: db}]}");
+            PodResource pod = client.pods().inNamespace("default").withName("db");
+            assertThatThrownBy(() ->
+                            pod.withReadyWaitTimeout(0).redirectingOutput().exec("ls").close())
+                    .isInstanceOf(KubernetesClientException.class);
+            pod.withGracePeriod(0).delete();
             assertThat(client.namespaces().withName("default").get().getMetadata().getLabels())
                     .containsKey("shops");
         }

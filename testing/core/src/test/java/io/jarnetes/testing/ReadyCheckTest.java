@@ -104,6 +104,10 @@ class ReadyCheckTest {
                     false | v1 Endpoints | ''
                     false | certificates.k8s.io/v1 CertificateSigningRequest | conditions: [{type: Denied}]
                     true | certificates.k8s.io/v1 CertificateSigningRequest | certificate: Cg==
+                    false | certificates.k8s.io/v1 PodCertificateRequest | ''
+                    true | certificates.k8s.io/v1 PodCertificateRequest | conditions: [{type: Issued, status: "True"}]
+                    false | storagemigration.k8s.io/v1 StorageVersionMigration | conditions: [{type: Failed, status: "True"}]
+                    true | storagemigration.k8s.io/v1 StorageVersionMigration | conditions: [{type: Succeeded, status: "True"}]
                     false | apps/v1 StatefulSet | seen: 3, replicas: 2, readyReplicas: 1
                     """)
     void otherKinds(boolean ready, String type, String status) {

@@ -46,7 +46,7 @@ class VersionPropertyTest {
     void aVersionOutOfRangeFailsTheStart() {
         System.setProperty(EmulatedVersion.PROPERTY, "1.32");
         assertThatThrownBy(JarnetesCluster::start)
-                .hasMessageContaining("emulation version 1.32 is not between [1.33, 1.36.0]");
+                .hasMessageContaining("emulation version 1.32 is not between [1.33, 1.37.0]");
     }
 
     @Test

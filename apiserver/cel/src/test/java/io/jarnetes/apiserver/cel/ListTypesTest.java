@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Sums of sets and of lists with keys. Kubernetes 1.34.3 accepts each of these rules. */
+/** Sums of sets and of lists with keys. The rules follow upstream's. */
 class ListTypesTest {
     private static final DeclaredType ITEM =
             DeclaredType.object("item", Map.of("k", DeclaredType.INT, "v", DeclaredType.INT));
@@ -37,6 +37,8 @@ class ListTypesTest {
                 "(self.a + self.b + self.a).map(x, x) == [1, 2, 3]",
                 "size(self.a + [4, 4] + [4]) == 3",
                 "size([1] + self.a) == 3",
+                "self.a != [1, 1]",
+                "self.m != [self.m[0], self.m[0]]",
                 "[] + self.a == [2, 1]",
                 "(self.m + self.n).map(x, x.v) == [1, 2, 2]",
                 "(self.m + self.n + self.m).map(x, x.v) == [1, 1, 2]",

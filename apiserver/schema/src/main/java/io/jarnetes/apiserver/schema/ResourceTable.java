@@ -48,6 +48,11 @@ public final class ResourceTable {
         return FILE.introduced().getOrDefault(resource.gvk(), 0);
     }
 
+    /** The first minor version of Kubernetes that no longer serves a built-in resource. */
+    public static int removed(ResourceDefinition resource) {
+        return FILE.removed().getOrDefault(resource.gvk(), Integer.MAX_VALUE);
+    }
+
     /** The built-in resources that are served without {@code --runtime-config}. */
     public static ResourceTable builtIn() {
         return KNOWN.select(ResourceDefinition::served);

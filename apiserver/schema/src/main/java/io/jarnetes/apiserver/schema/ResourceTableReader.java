@@ -25,6 +25,7 @@ final class ResourceTableReader {
     private final List<ResourceDefinition> definitions = new ArrayList<>();
     private final Map<String, ApiGroup> groups = new LinkedHashMap<>();
     private final Map<GroupVersionKind, Integer> introduced = new HashMap<>();
+    private final Map<GroupVersionKind, Integer> removed = new HashMap<>();
     private GroupVersion current = new GroupVersion("", "");
     private boolean served;
 
@@ -32,7 +33,8 @@ final class ResourceTableReader {
     record Contents(
             List<ApiGroup> groups,
             List<ResourceDefinition> definitions,
-            Map<GroupVersionKind, Integer> introduced) {}
+            Map<GroupVersionKind, Integer> introduced,
+            Map<GroupVersionKind, Integer> removed) {}
 
     static Contents builtIn() {
         try (InputStream in = ResourceTableReader.class.getResourceAsStream(RESOURCE)) {
@@ -44,7 +46,8 @@ final class ResourceTableReader {
             return new Contents(
                     List.copyOf(reader.groups.values()),
                     List.copyOf(reader.definitions),
-                    Map.copyOf(reader.introduced));
+                    Map.copyOf(reader.introduced),
+                    Map.copyOf(reader.removed));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + RESOURCE, e);
         }
@@ -75,8 +78,11 @@ final class ResourceTableReader {
 
     private ResourceDefinition resource(String[] column) {
         String kind = column[1];
-        if (column.length > 9) {
+        if (column.length > 9 && !column[9].isEmpty()) {
             introduced.put(current.kind(kind), Integer.parseInt(column[9]));
+        }
+        if (column.length > 10) {
+            removed.put(current.kind(kind), Integer.parseInt(column[10]));
         }
         String prefix =
                 switch (column[7]) {

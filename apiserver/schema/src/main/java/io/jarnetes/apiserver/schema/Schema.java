@@ -3,7 +3,7 @@ package io.jarnetes.apiserver.schema;
 import java.util.Collection;
 import java.util.Optional;
 
-/** The shape of every built-in type of Kubernetes 1.36. {@link #builtIn()} returns it. */
+/** The shape of every built-in type of Kubernetes 1.37. {@link #builtIn()} returns it. */
 public interface Schema {
 
     /** The generated schema. All callers share it, and its types are parsed at first use. */

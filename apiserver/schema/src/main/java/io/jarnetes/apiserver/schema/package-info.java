@@ -3,7 +3,7 @@
  * built-in group ({@link io.jarnetes.apiserver.schema.ResourceTable}) and the shape of every type
  * ({@link io.jarnetes.apiserver.schema.Schema}).
  *
- * <p>Invariants: everything here is immutable once loaded and says what Kubernetes 1.36 says;
+ * <p>Invariants: everything here is immutable once loaded and says what Kubernetes 1.37 says;
  * objects are Jackson trees, never classes of their own.
  *
  * <p>Threads: safe for all; types are parsed at their first use.

@@ -9,14 +9,14 @@ class ResourceTableTest {
     private final ResourceTable table = ResourceTable.builtIn();
 
     @Test
-    void hasTheResourcesOfKubernetes136() {
-        assertThat(table.all()).hasSize(68);
-        assertThat(table.all().stream().mapToInt(d -> d.subresources().size()).sum()).isEqualTo(45);
-        assertThat(table.groups().stream().mapToInt(g -> g.versions().size()).sum()).isEqualTo(22);
+    void hasTheResourcesOfKubernetes137() {
+        assertThat(table.all()).hasSize(72);
+        assertThat(table.all().stream().mapToInt(d -> d.subresources().size()).sum()).isEqualTo(49);
+        assertThat(table.groups().stream().mapToInt(g -> g.versions().size()).sum()).isEqualTo(23);
         assertThat(table.groups())
                 .extracting(ApiGroup::name)
                 .startsWith("", "apiregistration.k8s.io", "apps", "events.k8s.io")
-                .endsWith("resource.k8s.io", "flowcontrol.apiserver.k8s.io");
+                .endsWith("flowcontrol.apiserver.k8s.io", "storagemigration.k8s.io");
         assertThat(table.group("autoscaling").orElseThrow().versions())
                 .extracting(ApiGroup.ApiVersion::version)
                 .containsExactly("v2", "v1");

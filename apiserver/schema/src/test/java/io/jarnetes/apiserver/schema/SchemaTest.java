@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.schema;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.apiserver.schema.FieldSchema.ListType;
@@ -21,15 +22,15 @@ class SchemaTest {
     void hasAllTypesAndFieldsOfTheArtifacts() {
         List<TypeSchema> types = schema.names().stream().map(schema::require).toList();
         List<FieldSchema> fields = types.stream().flatMap(t -> t.fields().stream()).toList();
-        assertThat(types.size()).isEqualTo(801);
-        assertThat(types.stream().filter(TypeSchema::published).count()).isEqualTo(778);
-        assertThat(types.stream().filter(TypeSchema::atomic).count()).isEqualTo(32);
-        assertThat(fields.size()).isEqualTo(3331);
-        assertThat(fields.stream().filter(FieldSchema::required).count()).isEqualTo(720);
-        assertThat(count(fields, f -> f.listType() == ListType.MAP)).isEqualTo(86);
-        assertThat(count(fields, f -> f.listType() == ListType.ATOMIC)).isEqualTo(309);
-        assertThat(count(fields, f -> f.patchMergeKey() != null)).isEqualTo(67);
-        assertThat(count(fields, f -> f.defaultValue() != null)).isEqualTo(35);
+        assertThat(types.size()).isEqualTo(849);
+        assertThat(types.stream().filter(TypeSchema::published).count()).isEqualTo(826);
+        assertThat(types.stream().filter(TypeSchema::atomic).count()).isEqualTo(33);
+        assertThat(fields.size()).isEqualTo(3507);
+        assertThat(fields.stream().filter(FieldSchema::required).count()).isEqualTo(755);
+        assertThat(count(fields, f -> f.listType() == ListType.MAP)).isEqualTo(98);
+        assertThat(count(fields, f -> f.listType() == ListType.ATOMIC)).isEqualTo(321);
+        assertThat(count(fields, f -> f.patchMergeKey() != null)).isEqualTo(78);
+        assertThat(count(fields, f -> f.defaultValue() != null)).isEqualTo(36);
     }
 
     private static long count(List<FieldSchema> fields, Predicate<FieldSchema> wanted) {
@@ -118,5 +119,19 @@ class SchemaTest {
 
     private FieldSchema field(String type, String name) {
         return Objects.requireNonNull(type(type).field(name));
+    }
+
+    @Test
+    void theOverlaysTypesAndFieldsHaveDescriptions() {
+        Descriptions texts = schema.descriptions();
+        TypeSchema volume = schema.require("io.k8s.api.core.v1.EmptyDirVolumeSource");
+        assertThat(texts.of(volume, requireNonNull(volume.field("mode"))))
+                .startsWith("mode specifies");
+        TypeSchema responder = schema.require("io.k8s.api.core.v1.EvictionResponder");
+        assertThat(texts.of(responder)).startsWith("EvictionResponder ");
+        assertThat(texts.of(responder, requireNonNull(responder.field("name"))))
+                .contains("\n\n", " *.k8s.io");
+        assertThat(texts.of(schema.require("io.k8s.api.certificates.v1.ClusterTrustBundle")))
+                .startsWith("ClusterTrustBundle ");
     }
 }

@@ -16,7 +16,7 @@ record AdvertiseAddress(InetAddress host) {
      * loopback.
      */
     static AdvertiseAddress choose(@Nullable InetAddress given, InetAddress bind) {
-        if (given != null) {
+        if (given != null && !given.isAnyLocalAddress()) {
             return new AdvertiseAddress(given);
         }
         if (!bind.isAnyLocalAddress() && !bind.isLoopbackAddress()) {

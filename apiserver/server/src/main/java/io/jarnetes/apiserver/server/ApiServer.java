@@ -64,12 +64,14 @@ public final class ApiServer implements AutoCloseable {
                 new ServerTime(),
                 new LabSettings(),
                 log,
+                /* patient= */ true,
                 new CompletableFuture<>());
     }
 
     /**
      * The same; gives up waiting for etcd once {@code stop} is done.
      *
+     * @param patient see {@link EtcdStartTimeout}
      * @throws InterruptedIOException when it gives up
      */
     static ApiServer start(
@@ -78,11 +80,12 @@ public final class ApiServer implements AutoCloseable {
             ServerTime time,
             LabSettings lab,
             Log log,
+            boolean patient,
             CompletableFuture<Void> stop)
             throws IOException {
         ApiServer server = new ApiServer(config, etcd, time, lab, log);
         try {
-            server.open(stop);
+            server.open(patient, stop);
             return server;
         } catch (UncheckedIOException e) {
             server.parts.closer().close();
@@ -93,7 +96,7 @@ public final class ApiServer implements AutoCloseable {
         }
     }
 
-    private void open(CompletableFuture<Void> stop) throws IOException {
+    private void open(boolean patient, CompletableFuture<Void> stop) throws IOException {
         Watchdog.start();
         Closer closer = parts.closer();
         // Errors in files are reported before the wait for etcd begins.
@@ -103,7 +106,7 @@ public final class ApiServer implements AutoCloseable {
         parts.objectCounts().measure();
         closer.add(parts.storage(), Storage::close);
         CustomResources customs = closer.add(parts.customResources(), CustomResources::close);
-        parts.etcdStart().await(stop);
+        parts.etcdStart().await(patient, stop);
 
         Hooks hooks = parts.hooks();
         files.follow(supervisor, log);

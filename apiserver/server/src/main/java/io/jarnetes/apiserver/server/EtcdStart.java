@@ -59,9 +59,10 @@ final class EtcdStart {
      * @throws InterruptedIOException when {@code stop} is done before that
      * @throws IOException when the time of {@link EtcdStartTimeout} has run out
      */
-    void await(CompletableFuture<Void> stop) throws IOException {
+    void await(boolean patient, CompletableFuture<Void> stop) throws IOException {
         long began = System.nanoTime();
-        EtcdStartTimeout timeout = new EtcdStartTimeout(urls, Watchdog.clock(), Load::stretch);
+        EtcdStartTimeout timeout =
+                new EtcdStartTimeout(urls, patient, Watchdog.clock(), Load::stretch);
         Set<String> warned = new HashSet<>();
         AtomicBoolean answered = new AtomicBoolean();
         // Closing the connection ends a call that still waits for an answer.

@@ -28,16 +28,20 @@ import org.jspecify.annotations.Nullable;
 public final class KubeApiserver implements Program {
 
     private final LabSettings lab;
+    private final boolean insideUp;
     private volatile @Nullable ApiServer started;
     private @Nullable EtcdConnection etcd;
     private List<String> etcdServers = List.of();
 
     public KubeApiserver() {
-        this(new LabSettings());
+        this.lab = new LabSettings();
+        this.insideUp = false;
     }
 
+    /** The server of {@code up}, which waits longer for etcd. */
     public KubeApiserver(LabSettings lab) {
         this.lab = lab;
+        this.insideUp = true;
     }
 
     @Override
@@ -77,7 +81,8 @@ public final class KubeApiserver implements Program {
                     // Connections for --etcd-servers-overrides keep their own endpoints.
                     return members.equals(config.etcd()) ? connected(connection) : connection;
                 };
-        return ApiServer.start(config, connector, invocation.time(), lab, log, invocation.stop());
+        return ApiServer.start(
+                config, connector, invocation.time(), lab, log, insideUp, invocation.stop());
     }
 
     @Override

@@ -47,6 +47,36 @@ class BrokenValueTest {
     }
 
     @Test
+    void unsafeDeletionNeedsItsOptionAndItsVerb() throws Exception {
+        spoil("configmaps/default/bad");
+        String unsafe = MAPS + "/bad?ignoreStoreReadErrorWithClusterBreakingPotential=true";
+        String rbac = "/apis/rbac.authorization.k8s.io/v1/";
+        Map<String, String> eve = Map.of("Authorization", "Bearer eve");
+        try (ReadyApi api = new ReadyApi(dir, etcd)) {
+            api.ok(
+                    "POST",
+                    rbac + "clusterrolebindings",
+                    "{'metadata':{'name':'eve'},'roleRef':{'kind':'ClusterRole','name':'eve'},'subjects':[{'kind':'User','name':'eve'}]}");
+            api.ok(
+                    "POST",
+                    rbac + "clusterroles",
+                    "{'metadata':{'name':'eve'},'rules':[{'apiGroups':[''],'resources':['configmaps'],'verbs':['delete']}]}");
+            Eventually.until(
+                    "eve's role",
+                    () -> api.client.call("DELETE", MAPS + "/bad", eve, "").status() == 500);
+            assertThat(api.client.call("DELETE", unsafe, eve, "").json().path("message").asString())
+                    .isEqualTo(
+                            "configmaps \"bad\" is forbidden: not permitted to do \"unsafe-delete-ignore-read-errors\", reason: ");
+            api.ok("DELETE", unsafe + "&dryRun=All", "");
+            assertThat(api.call("GET", MAPS + "/bad", "").status()).isEqualTo(500);
+
+            assertThat(api.ok("DELETE", unsafe, "").path("status").asString()).isEqualTo("Success");
+            assertThat(api.call("GET", MAPS + "/bad", "").status()).isEqualTo(404);
+            api.get(MAPS);
+        }
+    }
+
+    @Test
     void aBrokenValueIsReportedAndEverythingElseWorks() throws Exception {
         spoil("configmaps/default/bad");
         spoil("clusterroles/bad");

@@ -20,7 +20,8 @@ class EtcdStartTimeoutTest {
     @Test
     void withoutAListenerItEndsAfterAMinute() {
         EtcdStartTimeout timeout =
-                new EtcdStartTimeout(List.of("http://127.0.0.1:0"), () -> now, limit -> limit);
+                new EtcdStartTimeout(
+                        List.of("http://127.0.0.1:0"), true, () -> now, limit -> limit);
         assertThat(isOverAfter(timeout, 59)).isFalse();
         assertThat(isOverAfter(timeout, 2)).isTrue();
     }
@@ -31,6 +32,7 @@ class EtcdStartTimeoutTest {
             EtcdStartTimeout timeout =
                     new EtcdStartTimeout(
                             List.of("https://127.0.0.1:" + member.getLocalPort()),
+                            true,
                             () -> now,
                             limit -> limit);
             assertThat(isOverAfter(timeout, 61)).isFalse();
@@ -40,10 +42,32 @@ class EtcdStartTimeoutTest {
     }
 
     @Test
+    void aProgramOfItsOwnEndsAsEarlyAsUpstreams() {
+        EtcdStartTimeout timeout =
+                new EtcdStartTimeout(
+                        List.of("http://127.0.0.1:0"), false, () -> now, limit -> limit);
+        assertThat(isOverAfter(timeout, 19)).isFalse();
+        assertThat(isOverAfter(timeout, 2)).isTrue();
+    }
+
+    @Test
+    void itDoesSoEvenIfSomethingListens() throws IOException {
+        try (ServerSocket member = new ServerSocket(0, 5, InetAddress.ofLiteral("127.0.0.1"))) {
+            List<String> urls = List.of("https://127.0.0.1:" + member.getLocalPort());
+            EtcdStartTimeout timeout = new EtcdStartTimeout(urls, false, () -> now, limit -> limit);
+            assertThat(isOverAfter(timeout, 19)).isFalse();
+            assertThat(isOverAfter(timeout, 2)).isTrue();
+        }
+    }
+
+    @Test
     void anOverloadedMachineGetsMoreTime() {
         EtcdStartTimeout timeout =
                 new EtcdStartTimeout(
-                        List.of("http://127.0.0.1:0"), () -> now, limit -> limit.multipliedBy(3));
+                        List.of("http://127.0.0.1:0"),
+                        true,
+                        () -> now,
+                        limit -> limit.multipliedBy(3));
         assertThat(isOverAfter(timeout, 120)).isFalse();
         assertThat(isOverAfter(timeout, 61)).isTrue();
     }

@@ -191,7 +191,7 @@ class KubeletCallsTest {
     void simulatedNodesAreAskedOnlyForLogs() throws Exception {
         lab.pod("simulated", lab.kubelet);
         assertThat(rest(lab.get("simulated/exec", SPDY)))
-                .contains(" 501 ", "nowhere to run a command");
+                .contains(" 400 ", "nowhere to run a command");
         Socket client = lab.get("simulated/log", "");
         assertThat(answer("200 OK", "")).startsWith("GET /containerLogs/default/simulated/c ");
         assertThat(RawClients.status(client)).isEqualTo(200);

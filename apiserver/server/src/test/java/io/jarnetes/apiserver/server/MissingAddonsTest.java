@@ -372,6 +372,11 @@ class MissingAddonsTest {
             assertThat(read(client, GET, nodes + "/node-7")).isEmpty();
             assertThat(read(client, GET, PODS + "/node01")).isEmpty();
             assertThat(read(client, "", nodes + "/node01")).isEmpty();
+            String pod = "{'nodeName': '%s', 'containers': [{'name': 'c', 'image': 'nginx'}]}";
+            assertThat(create(client, PODS, pod.formatted("node01")).toString())
+                    .contains(
+                            "there is no node node01, so its Pods never start; the nodes here are controlplane, node-0");
+            assertThat(create(client, PODS, pod.formatted("controlplane"))).isEmpty();
         }
     }
 

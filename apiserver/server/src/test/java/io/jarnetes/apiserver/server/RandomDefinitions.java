@@ -91,8 +91,9 @@ record RandomDefinitions(ExtremeValues values) {
         }
         switch (values.random().nextInt(9)) {
             case 0, 1 -> {
-                // Nobody checks the default of an int-or-string, and a bad one fails every object.
-                if (!schema.toString().contains("int-or-string")) {
+                // Nobody checks the default of an int-or-string or for a set's duplicates, and a
+                // bad one fails every object.
+                if (!schema.toString().matches("(?s).*(int-or-string|\"set\").*")) {
                     schema.set("default", value(schema));
                 }
             }

@@ -72,6 +72,7 @@ public final class ServedApi implements AutoCloseable {
                         time,
                         new LabSettings(),
                         Log.none(),
+                        /* patient= */ true,
                         new CompletableFuture<>());
     }
 

@@ -28,7 +28,7 @@ class StoredExpressionsTest {
             "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies";
     private static final String LABEL = "{'metadata': {'labels': {'a': 'b'}}}";
 
-    /** Its rules: one with backquotes, one with a failing constant, and one that can't compile. */
+    /** Its rules: a plain one, one with a failing constant, and one that can't compile. */
     private static final String CRD =
             """
             {'apiVersion': 'apiextensions.k8s.io/v1', 'kind': 'CustomResourceDefinition',
@@ -37,7 +37,7 @@ class StoredExpressionsTest {
               'versions': [{'name': 'v1', 'served': true, 'storage': true, 'schema': {'openAPIV3Schema': {
                'type': 'object', 'properties': {'n': {'type': 'integer'},
                 'odd': {'type': 'integer', 'x-kubernetes-validations': [{'rule': 'type(self) != dyn'}]}},
-               'x-kubernetes-validations': [{'rule': 'self.`n` < 5'}, {'rule': 'true || uint(-1) == 0u'}]}}}]},
+               'x-kubernetes-validations': [{'rule': 'self.n < 5'}, {'rule': 'true || uint(-1) == 0u'}]}}}]},
              'status': {'storedVersions': ['v1']}}
             """;
 
@@ -48,7 +48,8 @@ class StoredExpressionsTest {
               {'apiGroups': [''], 'apiVersions': ['v1'], 'operations': ['CREATE'], 'resources': ['configmaps']}]}}}
             """;
     private static final String OLD_POLICY =
-            POLICY.formatted("'validations': [{'expression': '!has(object.data.`a-b`)'}]");
+            POLICY.formatted(
+                    "'validations': [{'expression': '!has(object.data.`a-b`) && (true || uint(-1) == 0u)'}]");
 
     private ServedApi api;
     private ServedClient client;
@@ -89,8 +90,8 @@ class StoredExpressionsTest {
         String changedSchema = CRD.replace("'n': {", "'more': {'type': 'string'}, 'n': {");
         String repaired = changedSchema.replace("!= dyn", "== int");
         assertThat(call("PATCH", one, repaired).status()).isEqualTo(200);
-        assertThat(call("PATCH", one, repaired.replace("< 5", "< 6")).body())
-                .contains("unsupported syntax");
+        assertThat(call("PATCH", one, repaired.replace("0u", "1u")).body())
+                .contains("instantiation failed");
         assertThat(call("PATCH", one, CRD).body()).contains("undeclared reference to 'dyn'");
         assertThat(call("DELETE", one, "").status()).isEqualTo(200);
         Eventually.until("deleted", () -> call("GET", one, "").status() == 404);
@@ -114,7 +115,7 @@ class StoredExpressionsTest {
 
         assertThat(call("PATCH", POLICIES + "/old", LABEL).status()).isEqualTo(200);
         assertThat(call("DELETE", POLICIES + "/old", "").status()).isEqualTo(200);
-        assertThat(call("POST", POLICIES, OLD_POLICY).body()).contains("unsupported syntax");
+        assertThat(call("POST", POLICIES, OLD_POLICY).body()).contains("instantiation failed");
     }
 
     private Reply call(String method, String path, String body) throws Exception {

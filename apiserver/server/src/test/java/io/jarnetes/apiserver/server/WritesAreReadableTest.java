@@ -49,7 +49,10 @@ import tools.jackson.databind.node.ObjectNode;
 class WritesAreReadableTest {
     private static final Schema SCHEMA = Schema.builtIn();
     private static final List<ResourceDefinition> VERSIONS =
-            ResourceTable.known().all().stream().filter(ResourceDefinition::isStored).toList();
+            ResourceTable.known().all().stream()
+                    .filter(ResourceDefinition::isStored)
+                    .filter(each -> ResourceTable.removed(each) == Integer.MAX_VALUE)
+                    .toList();
 
     /** Those that are on by default, and the newest version of the other kinds. */
     private static final List<ResourceDefinition> RESOURCES =

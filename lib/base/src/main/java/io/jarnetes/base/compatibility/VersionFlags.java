@@ -62,7 +62,7 @@ public final class VersionFlags {
                             .formatted(chosen.text(), oldest, newest));
         }
         Version least = version(minCompatibility, chosen.minor - 1);
-        // Upstream's 1.36 doesn't go below 1.33 here, but a real 1.33 is compatible with 1.32.
+        // Upstream stops at its oldest emulated version, but a real 1.33 is compatible with 1.32.
         if (!least.isBetween(oldest - 1, chosen.minor)) {
             throw new IllegalArgumentException(
                     "minCompatibilityVersion version %s is not between [1.%s, %s]"

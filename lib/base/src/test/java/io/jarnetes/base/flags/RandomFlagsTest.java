@@ -22,7 +22,7 @@ class RandomFlagsTest {
     private static final List<String> EXAMPLES =
             List.of(
                     "--name a --on=false --count 0x10 --share=.5 --wait 1m --list a,\"b,\"\"c\" --map a=b,c=d -- e",
-                    "--emulated-version kube=1.35.0 --feature-gates kube:AllBeta=true,AnyVolumeDataSource=false",
+                    "--emulated-version kube=1.35.0 --feature-gates kube:AllBeta=true,HostnameOverride=false",
                     "-name=a b");
 
     @ParameterizedTest

@@ -19,6 +19,7 @@ import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.text.flags.FlagException;
 import io.jarnetes.text.flags.FlagSyntax;
 import io.jarnetes.text.pem.Pem;
+import io.jarnetes.text.pem.TlsException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,6 +71,7 @@ public final class ComponentFlags {
                     "Serving certificate; if empty, a self-signed one is generated");
     private final Flag<String> key =
             string("tls-private-key-file", "", "Private key for --tls-cert-file");
+    private final Flag<String> frontProxy = string("requestheader-client-ca-file", "", "");
     private final ProtocolFlags protocol = new ProtocolFlags(flags);
     private final DelegationFlags delegation = new DelegationFlags(flags);
     private final VersionFlags versions = new VersionFlags(flags);
@@ -107,8 +109,8 @@ public final class ComponentFlags {
     private void withoutEffect() {
         ignored.addAll(shared.ignored());
         // kubeadm passes the flags for a front proxy. Trusting none only refuses more requests.
+        ignored.add(frontProxy.name());
         ignore(
-                "requestheader-client-ca-file",
                 "requestheader-allowed-names[]",
                 "requestheader-extra-headers-prefix[]=x-remote-extra-",
                 "requestheader-group-headers[]=x-remote-group",
@@ -246,7 +248,14 @@ public final class ComponentFlags {
             throw new IOException(errors.size() == 1 ? errors.getFirst() : errors.toString());
         }
         try {
+            // Upstream stops at a wrong path, which exercises put into kubeadm's manifest.
+            if (!frontProxy.get().isEmpty()) {
+                var _ = Pem.certificates(Path.of(frontProxy.get()));
+            }
             return warnings();
+        } catch (TlsException e) {
+            throw new IOException(
+                    "unable to create request header authentication config: " + e.getMessage(), e);
         } catch (IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
         }

@@ -135,18 +135,18 @@ class ComponentFlagsTest {
                                         "--profiling=false",
                                         "--disable-http2-serving",
                                         "--requestheader-group-headers=X-Remote-Group",
-                                        "--emulated-version=1.36",
+                                        "--emulated-version=1.37",
                                         "--feature-gates=WatchList=true")
                                 .check())
                 .isEmpty();
         assertThat(
                         parse(
-                                        "--requestheader-client-ca-file=x",
+                                        "--requestheader-allowed-names=x",
                                         "--emulated-version=1.35",
                                         "--feature-gates=WatchListClient=false")
                                 .check())
                 .containsExactly(
-                        "--requestheader-client-ca-file=x has no effect in Jarnetes",
+                        "--requestheader-allowed-names=x has no effect in Jarnetes",
                         "--emulated-version=1.35 has no effect in Jarnetes: only kube-apiserver emulates versions",
                         "--feature-gates=WatchListClient=false has no effect in Jarnetes");
     }
@@ -154,12 +154,19 @@ class ComponentFlagsTest {
     @ParameterizedTest
     @CsvSource({
         "feature-gates=Foo=true, unrecognized feature gate: Foo",
-        "feature-gates=GangScheduling=true, --feature-gates=GangScheduling=true is not supported yet",
+        "feature-gates=GenericWorkload=true, --feature-gates=GenericWorkload=true is not supported yet",
         "emulated-version=1.20, emulation version 1.20 is not between",
         "logging-format=x, format: Invalid value",
         "cert-dir=x, --cert-dir=x is not supported yet"
     })
     void mistakesAndMissingBehaviourAreRefused(String flag, String message) {
         assertThatThrownBy(() -> parse("--" + flag).check()).hasMessageStartingWith(message);
+    }
+
+    @Test
+    void aMissingCaOfTheFrontProxyStopsTheProgram() {
+        assertThatThrownBy(() -> parse("--requestheader-client-ca-file=missing.crt").check())
+                .hasMessageStartingWith("unable to create request header authentication config: ")
+                .hasMessageContaining("missing.crt");
     }
 }

@@ -116,7 +116,7 @@ class DelegatedAuthTest {
         try (ServingEndpoint endpoint = start(file, true)) {
             assertThat(metrics(endpoint, reader))
                     .startsWith("200")
-                    .contains("git_version=\"v1.36.2\"");
+                    .contains("git_version=\"v1.37.3\"");
             assertThat(asked)
                     .singleElement()
                     .asString()

@@ -9,6 +9,9 @@ import java.nio.file.Path;
  */
 public final class UpstreamPrograms {
 
+    /** The folder with the control plane of the Kubernetes version that we serve. */
+    public static final String KUBERNETES = "kubernetes-1.37/usr/bin/";
+
     static final String VARIABLE = "JARNETES_PEERS";
 
     private UpstreamPrograms() {}

@@ -74,7 +74,8 @@ record CallEstimate(
                                 .plus(length.times(TRAVERSAL))
                                 .plus(length.times(0.5).times(50.0)));
             }
-            case "isSorted", "sum", "max", "min", "indexOf", "lastIndexOf" -> elements();
+            case "isSorted", "sum", "max", "min", "indexOf", "lastIndexOf", "includes" ->
+                    elements();
             case "url", "jsonpatch.escapeKey" ->
                     new Estimate(argument(0).times(TRAVERSAL), argument(0));
             case "lowerAscii", "upperAscii", "substring", "trim" ->
@@ -117,7 +118,8 @@ record CallEstimate(
     private Estimate elements() {
         CelType element = target == null ? null : element(target);
         if (target == null || element == null) {
-            return only(of(target).times(TRAVERSAL));
+            // A value of unknown type may be a list for includes, and otherwise counts as a text.
+            return only(function.equals("includes") ? of(target) : of(target).times(TRAVERSAL));
         }
         Span each = Span.ONE;
         if (element.kind() == CelKind.STRING || element.kind() == CelKind.BYTES) {

@@ -51,7 +51,7 @@ public record Checker(
                                 ? List.of()
                                 : declared.getOrDefault(name, List.of());
         boolean sortBy = declared.containsKey(SortBy.FUNCTION);
-        CelAbstractSyntaxTree parsed = Syntax.parse(text, Macros.of(sortBy, bindings), !strict);
+        CelAbstractSyntaxTree parsed = Syntax.parse(text, Macros.of(sortBy, bindings));
         TypeNames names = new TypeNames(variables, optional, patches);
         Issues issues = new Issues(parsed.getSource());
         CelAbstractSyntaxTree tree =

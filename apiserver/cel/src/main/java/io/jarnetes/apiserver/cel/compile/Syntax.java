@@ -43,8 +43,6 @@ final class Syntax {
 
     private static final Map<String, String> OTHER_WORDS =
             Map.of(
-                    "unsupported syntax '`'",
-                    "unsupported syntax: '`'",
                     "cel.bind() variable name must be a simple identifier",
                     "cel.bind() variable names must be simple identifiers");
 
@@ -54,16 +52,13 @@ final class Syntax {
 
     private Syntax() {}
 
-    /**
-     * @param backquotes whether a field's name may be in backquotes
-     */
-    static CelAbstractSyntaxTree parse(String text, List<CelMacro> macros, boolean backquotes)
+    static CelAbstractSyntaxTree parse(String text, List<CelMacro> macros)
             throws CompilationException {
         CelOptions options =
                 CelOptions.current()
                         .enableOptionalSyntax(true)
                         .enableReservedIds(true)
-                        .enableQuotedIdentifierSyntax(backquotes)
+                        .enableQuotedIdentifierSyntax(true)
                         .maxParseRecursionDepth(MAX_LEVELS)
                         .maxParseErrorRecoveryLimit(MAX_RECOVERIES)
                         .build();

@@ -115,20 +115,22 @@ final class TypeCheck {
         return type == null ? undeclared(expression, name) : type;
     }
 
-    /** Makes the expression a reference to this name, if that is declared. */
+    /**
+     * Makes the expression a reference to this name, if that is declared. A loop's variable hides
+     * all names that begin with it, unless they are written with a leading dot.
+     */
     private @Nullable CelType named(CelMutableExpr expression, String written) {
         String name = absolute(written);
-        CelType type = find(name);
+        CelType type = names.find(name);
+        if (locals.containsKey(name.split("\\.", 2)[0])) {
+            type = written.startsWith(".") ? type : locals.get(name);
+            name = written;
+        }
         if (type != null) {
             expression.setIdent(CelMutableIdent.create(name));
             references.put(expression.id(), CelReference.newBuilder().setName(name).build());
         }
         return type;
-    }
-
-    private @Nullable CelType find(String name) {
-        CelType local = locals.get(name);
-        return local == null ? names.find(name) : local;
     }
 
     private static String absolute(String name) {
@@ -145,7 +147,7 @@ final class TypeCheck {
             name = part.select().field() + "." + name;
             part = part.select().operand();
         }
-        return part.getKind() == Kind.IDENT ? absolute(part.ident().name()) + "." + name : "";
+        return part.getKind() == Kind.IDENT ? part.ident().name() + "." + name : "";
     }
 
     private CelType select(CelMutableExpr expression) {
@@ -209,7 +211,7 @@ final class TypeCheck {
         }
         CelMutableExpr target = call.target().orElse(null);
         String name =
-                target == null ? absolute(call.function()) : qualified(target, call.function());
+                absolute(target == null ? call.function() : qualified(target, call.function()));
         if (!functions.apply(name).isEmpty()) {
             expression.setCall(CelMutableCall.create(name, call.args()));
         } else if (target != null) {
@@ -319,15 +321,10 @@ final class TypeCheck {
 
     private CelType struct(CelMutableExpr expression) {
         CelMutableStruct struct = expression.struct();
-        CelType named = find(absolute(struct.messageName()));
-        if (named == null) {
+        if (!(names.find(absolute(struct.messageName())) instanceof TypeType type)) {
             return undeclared(expression, struct.messageName());
         }
         struct.setMessageName(absolute(struct.messageName()));
-        if (!(named instanceof TypeType type)) {
-            issues.add(expression.id(), () -> "'" + named.name() + "' is not a type");
-            return ERROR;
-        }
         if (type.type().kind() != CelKind.STRUCT) {
             issues.add(expression.id(), () -> "'" + type.type().name() + "' is not a message type");
             return ERROR;

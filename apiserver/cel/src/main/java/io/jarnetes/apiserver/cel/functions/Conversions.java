@@ -181,7 +181,6 @@ final class Conversions {
     private static Object duration(Object value) throws EvaluationException {
         return switch (value) {
             case Duration duration -> duration;
-            case Long _ -> throw unfit(value, "google.protobuf.Duration");
             case String text -> {
                 try {
                     yield GoDuration.parse(text);

@@ -12,9 +12,10 @@ public final class Functions {
 
     private static final int SEMVER_SINCE = 33;
     private static final int LIST_EXTENSIONS_SINCE = 34;
+    private static final int INCLUDES_SINCE = 37;
 
     /** The minor version of Kubernetes that added the newest library. */
-    public static final int ALL_SINCE = LIST_EXTENSIONS_SINCE;
+    public static final int ALL_SINCE = INCLUDES_SINCE;
 
     private final Map<String, List<Overload>> overloads;
 
@@ -43,6 +44,7 @@ public final class Functions {
         AuthorizerFunctions.addTo(library);
         Versions.addTo(library.since(SEMVER_SINCE));
         ListFunctions.addExtensionsTo(library.since(LIST_EXTENSIONS_SINCE));
+        ListFunctions.addIncludesTo(library.since(INCLUDES_SINCE));
         return new Functions(library);
     }
 

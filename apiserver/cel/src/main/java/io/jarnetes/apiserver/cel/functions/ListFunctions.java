@@ -46,6 +46,8 @@ final class ListFunctions {
     private static final Map<String, Object> ZEROS =
             Map.of("int", 0L, "uint", new Uint(0), "double", 0.0, "duration", Duration.ZERO);
 
+    private static final int MAX_RANGE = 1_000_000;
+
     private ListFunctions() {}
 
     static void addTo(Library library) {
@@ -109,6 +111,17 @@ final class ListFunctions {
         parts(library);
     }
 
+    /** A value that isn't a list counts as a list of that one value. */
+    static void addIncludesTo(Library library) {
+        library.member(
+                "includes",
+                "list_includes_dyn_dyn",
+                BOOL,
+                a -> indexOf(a[0] instanceof List<?> list ? list : List.of(a[0]), a[1], 0, 1) >= 0,
+                DYN,
+                DYN);
+    }
+
     private static void positions(Library library) {
         library.member(
                         "indexOf",
@@ -152,7 +165,7 @@ final class ListFunctions {
                         "lists.range",
                         "lists_range",
                         ListType.create(INT),
-                        a -> new Range(Math.clamp((Long) a[0], 0, Integer.MAX_VALUE)),
+                        a -> range((Long) a[0]),
                         INT)
                 .member("reverse", "list_reverse", LIST, a -> ((List<?>) a[0]).reversed(), LIST)
                 .member("distinct", "list_distinct", LIST, a -> distinct((List<?>) a[0]), LIST);
@@ -186,6 +199,17 @@ final class ListFunctions {
                                                         Operators.contains((List<?>) a[1], each)),
                         LIST,
                         LIST);
+    }
+
+    private static Range range(long size) throws EvaluationException {
+        if (size < 0) {
+            throw new EvaluationException("lists.range: size must be non-negative, got " + size);
+        }
+        if (size > MAX_RANGE) {
+            throw new EvaluationException(
+                    "lists.range: size %s exceeds maximum allowed (%s)".formatted(size, MAX_RANGE));
+        }
+        return new Range((int) size);
     }
 
     /** The numbers from 0 up to a limit, computed when they are read. */

@@ -107,8 +107,7 @@ final class Signatures {
         conversion(BOOL, BOOL, STRING);
         conversion(BYTES, BYTES, STRING);
         conversion(DOUBLE, DOUBLE, INT, STRING, UINT);
-        // Upstream declares the conversion from int, but it always fails.
-        conversion(DURATION, DURATION, INT, STRING);
+        conversion(DURATION, DURATION, STRING);
         conversion(INT, INT, DOUBLE, DURATION, STRING, TIMESTAMP, UINT);
         conversion(STRING, STRING, BOOL, BYTES, DOUBLE, DURATION, INT, TIMESTAMP, UINT);
         conversion(TIMESTAMP, TIMESTAMP, INT, STRING);

@@ -202,11 +202,11 @@ final class TextFunctions {
     }
 
     private static long indexOf(String text, String wanted, long from) throws EvaluationException {
-        if (wanted.isEmpty()) {
-            return from;
-        }
         if (from < 0) {
             throw new EvaluationException("index out of range: " + from);
+        }
+        if (wanted.isEmpty()) {
+            return Math.min(from, length(text));
         }
         if (from >= length(text)) {
             return -1;
@@ -216,11 +216,11 @@ final class TextFunctions {
 
     private static long lastIndexOf(String text, String wanted, long from)
             throws EvaluationException {
-        if (wanted.isEmpty()) {
-            return from;
-        }
         if (from < 0) {
             throw new EvaluationException("index out of range: " + from);
+        }
+        if (wanted.isEmpty()) {
+            return Math.min(from, length(text));
         }
         if (from >= length(text)) {
             return -1;

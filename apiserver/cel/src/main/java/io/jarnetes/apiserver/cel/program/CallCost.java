@@ -40,7 +40,7 @@ final class CallCost {
         return switch (function) {
             case "check" -> AUTHORIZATION;
             case "fieldSelector", "labelSelector" -> selector(size(arguments[1]));
-            case "isSorted", "sum", "max", "min", "indexOf", "lastIndexOf" ->
+            case "isSorted", "sum", "max", "min", "indexOf", "lastIndexOf", "includes" ->
                     traversal(arguments[0]);
             case "url",
                     "lowerAscii",
@@ -95,12 +95,8 @@ final class CallCost {
 
     private static long standard(String overload, Object[] arguments) {
         return switch (overload) {
-            case "starts_with_string",
-                    "ends_with_string",
-                    "string_to_bytes",
-                    "bytes_to_string",
-                    "strings_quote",
-                    "string_format" ->
+            case "starts_with_string", "ends_with_string" -> scaled(size(arguments[1]), TRAVERSAL);
+            case "string_to_bytes", "bytes_to_string", "strings_quote", "string_format" ->
                     scaled(size(arguments[0]), TRAVERSAL);
             case "in_list" -> size(arguments[1]);
             case "less_string",

@@ -21,6 +21,7 @@ final class CallWork {
                     "@in",
                     "indexOf",
                     "lastIndexOf",
+                    "includes",
                     "isSorted",
                     "sum",
                     "min",

@@ -102,16 +102,17 @@ public final class Planner {
         };
     }
 
-    private Step ident(CelExpr expression, String name) {
+    private Step ident(CelExpr expression, String written) {
         for (Local local : locals) {
-            if (local.name().equals(name)) {
+            if (local.name().equals(written)) {
                 return new Attribute(frame -> value(frame, local.slot()), List.of());
             }
         }
+        String name = written.startsWith(".") ? written.substring(1) : written;
         if (tree.getTypeOrThrow(expression.id()) instanceof TypeType type) {
-            if (type.type().kind() == CelKind.STRUCT) {
-                // Upstream's checker knows the types of objects by name, but its runtime doesn't.
-                failed("reference to undefined type: " + name);
+            if (type.type().kind() == CelKind.STRUCT || !name.equals(written)) {
+                // Upstream's checker knows these names of types, but its runtime doesn't.
+                failed("reference to undefined type: " + written);
             }
             return new Step.Constant(new TypeValue(name));
         }

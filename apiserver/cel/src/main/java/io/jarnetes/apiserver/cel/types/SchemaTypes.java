@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -22,6 +23,7 @@ public final class SchemaTypes {
     private static final long DURATION_LENGTH = 32;
     private static final long DATE_LENGTH = 12;
     private static final long TIME_LENGTH = 32;
+    private static final long NAME_LENGTH = 253;
     private static final int BYTES_OF_CHARACTER = 4;
 
     private SchemaTypes() {}
@@ -95,13 +97,14 @@ public final class SchemaTypes {
                                             : (DeclaredType.MAX_REQUEST_BYTES - QUOTES)
                                                     / (type.minSize() + 6)));
         }
+        boolean implied = resource && !declaresIdentity(schema);
         List<String> required = Trees.texts(schema, "required");
         Map<String, Field> fields = new LinkedHashMap<>();
         long size = QUOTES;
         for (Map.Entry<String, JsonNode> each : schema.path("properties").properties()) {
             String name = each.getKey();
             DeclaredType type = child(each.getValue()).orElse(null);
-            if (type == null || resource && name.equals("metadata")) {
+            if (type == null || implied && name.equals("metadata")) {
                 continue;
             }
             FieldNames.escape(name)
@@ -110,7 +113,7 @@ public final class SchemaTypes {
                 size += name.length() + type.minSize() + 4;
             }
         }
-        if (resource) {
+        if (implied) {
             DeclaredType text = text(Trees.object());
             fields.put("kind", new Field("kind", text));
             fields.put("apiVersion", new Field("apiVersion", text));
@@ -118,9 +121,35 @@ public final class SchemaTypes {
                     "metadata",
                     new Field(
                             "metadata",
-                            DeclaredType.object("", Map.of("name", text, "generateName", text))));
+                            DeclaredType.object(
+                                    "",
+                                    Map.of(
+                                            "name",
+                                            name(schema, "name", NAME_LENGTH),
+                                            "generateName",
+                                            name(schema, "generateName", NAME_LENGTH - 1)))));
         }
         return Optional.of(DeclaredType.object("", fields, size));
+    }
+
+    /** Upstream takes such a schema as it is, so a name without maxLength has no limit there. */
+    private static boolean declaresIdentity(JsonNode schema) {
+        JsonNode fields = schema.path("properties");
+        JsonNode names = fields.path("metadata").path("properties");
+        return Trees.text(fields, "metadata", "type").equals("object")
+                && Stream.of(
+                                fields.path("kind"),
+                                fields.path("apiVersion"),
+                                names.path("name"),
+                                names.path("generateName"))
+                        .allMatch(each -> Trees.text(each, "type").equals("string"));
+    }
+
+    private static DeclaredType name(JsonNode resource, String field, long most) {
+        JsonNode own = resource.at("/properties/metadata/properties").path(field);
+        return text(
+                Trees.object()
+                        .put("maxLength", Math.min(most, own.path("maxLength").asLong(most))));
     }
 
     private static DeclaredType text(JsonNode schema) {

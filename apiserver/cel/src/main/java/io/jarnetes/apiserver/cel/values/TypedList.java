@@ -5,10 +5,12 @@ import io.jarnetes.apiserver.cel.types.DeclaredType.Identity;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.RandomAccess;
+import java.util.Set;
 import java.util.function.IntFunction;
 import tools.jackson.databind.node.ArrayNode;
 
@@ -64,13 +66,16 @@ public final class TypedList extends AbstractList<Object> implements RandomAcces
         }
         Map<Object, Object> mine = new HashMap<>();
         forEach(item -> mine.put(key(item), item));
+        Set<Object> seen = new HashSet<>();
         for (Object item : other) {
-            Object found = mine.get(key(item));
+            Object key = key(item);
+            seen.add(key);
+            Object found = mine.get(key);
             if (found == null || !Equality.equal(found, item)) {
                 return false;
             }
         }
-        return true;
+        return seen.size() == mine.size();
     }
 
     /** The identity of an item: what distinguishes it from the others. */

@@ -152,9 +152,14 @@ public final class ApiException extends RuntimeException {
     }
 
     /**
-     * For requests that simulated nodes can't serve. It has no reason, so clients print only the
-     * sentence.
+     * For a request that needs a real container. It has no reason, so clients print only the
+     * sentence. Fabric8 would repeat a request for ten seconds if its status were 500 or more.
      */
+    public static ApiException impossible(String sentence) {
+        return plain(400, "", sentence);
+    }
+
+    /** For an aggregated API whose server is simulated. Clients print only the sentence. */
     public static ApiException notImplemented(String sentence) {
         return plain(501, "", sentence);
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the errors in an object. */
@@ -70,6 +71,11 @@ public final class FieldErrors {
         if (hasRoom()) {
             add(FieldError.notFound(field, value));
         }
+    }
+
+    /** Takes errors back; false if there were none of this sort. */
+    public boolean removeIf(Predicate<FieldError> unwanted) {
+        return errors.removeIf(unwanted);
     }
 
     /** Warns the client of something that is allowed for now. */

@@ -27,14 +27,12 @@ record OlderNumbers(String version) implements ProtoDecoder.Numbers {
             v1beta1 Device 2 basic:resource.v1beta1.BasicDevice
             v1beta1 BasicDevice 1 attributes capacity consumesCounters nodeName nodeSelector allNodes \
             taints bindsToNode bindingConditions bindingFailureConditions allowMultipleAllocations
+            v1beta1 BasicDevice 14 nodeAllocatableResources
             v1beta1 DeviceRequest 2 deviceClassName selectors:resource.v1.DeviceSelector[] \
             allocationMode count:INT64 adminAccess:BOOLEAN firstAvailable \
-            tolerations:resource.v1.DeviceToleration[] capacity:resource.v1.CapacityRequirements
-            v1beta1 DeviceSubRequest 7 tolerations capacity
-            v1alpha3,v1beta2 DeviceTaintRule 1 metadata spec status
-            v1alpha3,v1beta2 DeviceTaintRuleSpec 1 deviceSelector taint
-            v1alpha3,v1beta2 DeviceTaintRuleStatus 1 conditions
-            v1alpha3,v1beta2 DeviceTaintSelector 2 driver pool device
+            tolerations:resource.v1.DeviceToleration[] capacity:resource.v1.CapacityRequirements \
+            derivedAttributes:resource.v1.DeviceDerivedAttribute[]
+            v1beta1 DeviceSubRequest 7 tolerations capacity derivedAttributes
             v1alpha2,v1beta1 LeaseCandidate 1 metadata spec
             v1alpha2,v1beta1 LeaseCandidateSpec 1 leaseName pingTime renewTime binaryVersion \
             emulationVersion strategy

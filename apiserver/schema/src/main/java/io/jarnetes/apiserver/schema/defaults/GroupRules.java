@@ -61,6 +61,11 @@ final class GroupRules {
             strategy.put("type", "RollingUpdate");
             Trees.child(strategy, "rollingUpdate");
         }
+        if (Trees.text(strategy, "type").equals("RollingUpdate")
+                && strategy.get("rollingUpdate") instanceof ObjectNode rolling) {
+            rolling.putIfAbsent("partition", rolling.numberNode(0L));
+            rolling.putIfAbsent("maxUnavailable", rolling.numberNode(1L));
+        }
     }
 
     private static void job(ObjectNode job) {

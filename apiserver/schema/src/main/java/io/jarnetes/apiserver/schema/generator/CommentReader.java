@@ -99,7 +99,7 @@ final class CommentReader {
         return found.computeIfAbsent(message, m -> Comments.none());
     }
 
-    private static String unescape(String line) {
+    static String unescape(String line) {
         return line.replace("&lt;", "<")
                 .replace("&gt;", ">")
                 .replace("&#64;", "@")

@@ -29,7 +29,7 @@ import java.util.zip.GZIPOutputStream;
  * jars that it reads on its class path.
  */
 public final class GenerateSchema {
-    /** Packages whose API 1.36 no longer has, or whose objects no server stores. */
+    /** Packages whose API Kubernetes no longer has, or whose objects no server stores. */
     private static final Pattern STALE =
             Pattern.compile(
                     "io\\.k8s\\.api\\.(apps\\.v1beta.|autoscaling\\.v2beta.|extensions\\..*"
@@ -89,7 +89,9 @@ public final class GenerateSchema {
             Shapes shapes = Shapes.read();
             Join join = new Join(messages, ModelReader.read(api), shapes);
             TypeBuilder builder = new TypeBuilder(join, CommentReader.read(sources), shapes);
-            write(folder, types(join, builder));
+            Map<String, Built> types = types(join, builder);
+            Overlay.apply(types);
+            write(folder, types);
         }
     }
 

@@ -66,6 +66,8 @@ record Marks(
             if (mark.startsWith("map=")) {
                 lines.add("+listType=map");
                 lines.add("+listMapKey=" + mark.substring("map=".length()));
+            } else if (mark.startsWith("list=")) {
+                lines.add("+listType=" + mark.substring("list=".length()));
             } else if (mark.startsWith("merge=")) {
                 lines.add("+patchStrategy=merge");
                 lines.add("+patchMergeKey=" + mark.substring("merge=".length()));

@@ -140,7 +140,7 @@ final class TypeBuilder {
                 if (inner != null) {
                     Map<String, FieldSchema> flat = new LinkedHashMap<>();
                     addMessage(ref, inner, model, new TreeMap<>(), flat, texts);
-                    flat.forEach((k, f) -> fields.put(k, withoutNumber(f)));
+                    flat.forEach((k, f) -> fields.put(k, with(f, f.ref(), 0, f.required())));
                 }
             }
         }
@@ -153,14 +153,14 @@ final class TypeBuilder {
         return value && lines.isEmpty() ? "" : Text.merge(lines, model.description());
     }
 
-    private static FieldSchema withoutNumber(FieldSchema f) {
+    static FieldSchema with(FieldSchema f, String ref, int number, boolean required) {
         return new FieldSchema(
                 f.name(),
                 f.shape(),
                 f.type(),
-                f.ref(),
-                0,
-                f.required(),
+                ref,
+                number,
+                required,
                 f.presence(),
                 f.listType(),
                 f.mapKeys(),
@@ -319,7 +319,18 @@ final class TypeBuilder {
             int number,
             boolean required,
             List<String> comment) {
-        String shapeMarks = shapes.marks(type, name);
+        return field(name, shape, scalar, ref, number, required, comment, shapes.marks(type, name));
+    }
+
+    static FieldSchema field(
+            String name,
+            Shape shape,
+            ScalarType scalar,
+            String ref,
+            int number,
+            boolean required,
+            List<String> comment,
+            String shapeMarks) {
         Marks marks = Marks.of(comment, shapeMarks);
         boolean needed = required || List.of(shapeMarks.split(" ")).contains("R");
         boolean struct = shape == Shape.SINGLE && scalar.ordinal() >= ScalarType.QUANTITY.ordinal();

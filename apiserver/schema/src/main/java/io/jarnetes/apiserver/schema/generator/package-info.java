@@ -1,7 +1,8 @@
 /**
  * Makes the schema resource at build time from two published artifacts: io.kubernetes'
  * client-java-proto (descriptors, and comments with markers in its sources) and client-java-api
- * (which fields OpenAPI requires, and its descriptions). {@link
+ * (which fields OpenAPI requires, and its descriptions). An overlay adds what is newer than these,
+ * with descriptions from Fabric8's model. {@link
  * io.jarnetes.apiserver.schema.generator.GenerateSchema} is the program; nothing of it runs in a
  * server.
  *

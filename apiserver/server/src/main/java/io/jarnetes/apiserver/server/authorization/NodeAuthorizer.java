@@ -88,6 +88,9 @@ public final class NodeAuthorizer implements Authorizer {
                 case "resourceslices.resource.k8s.io" -> {
                     return resourceSlice(node, asked);
                 }
+                case "podcertificaterequests.certificates.k8s.io" -> {
+                    return certificateRequest(node, asked);
+                }
                 case "nodes" -> {
                     return node(node, asked);
                 }
@@ -152,11 +155,14 @@ public final class NodeAuthorizer implements Authorizer {
     }
 
     private static Decision csiNode(String node, Attributes asked) {
-        if (!WRITE.contains(asked.verb())) {
-            return no("can only get, create, update, patch, or delete a CSINode");
+        if (asked.subresource().equals("status")) {
+            return no("CSINode status access requires CSIVolumeHealth feature");
         }
         if (!asked.subresource().isEmpty()) {
             return no("cannot authorize CSINode subresources");
+        }
+        if (!WRITE.contains(asked.verb())) {
+            return no("can only get, create, update, patch, or delete a CSINode");
         }
         return asked.verb().equals("create") || asked.name().equals(node)
                 ? Decision.allow("")
@@ -180,6 +186,23 @@ public final class NodeAuthorizer implements Authorizer {
                     no(
                             "only the following verbs are allowed for a ResourceSlice: get, watch,"
                                     + " list, create, update, patch, delete, deletecollection");
+        };
+    }
+
+    private Decision certificateRequest(String node, Attributes asked) {
+        if (!asked.subresource().isEmpty()) {
+            return no("nodes may not access the status subresource of PodCertificateRequests");
+        }
+        return switch (asked.verb()) {
+            // NodeRestriction limits this to the node's own pods.
+            case "create" -> Decision.allow("");
+            case "get" -> related(node, asked);
+            case "list", "watch" ->
+                    selects(asked, "spec.nodeName", node)
+                            ? Decision.allow("")
+                            : no(
+                                    "can only list/watch podcertificaterequests with nodeName field selector");
+            default -> no("nodes may not " + asked.verb() + " podcertificaterequests");
         };
     }
 
@@ -277,14 +300,14 @@ public final class NodeAuthorizer implements Authorizer {
             case "serviceaccounts" ->
                     pods.any(node, namespace, refs -> refs.serviceAccount().equals(name));
             case "persistentvolumes" -> volume(node, name);
-            case "volumeattachments" -> onNode(node, "storage.k8s.io", "volumeattachments", name);
-            case "resourceslices" -> onNode(node, "resource.k8s.io", "resourceslices", name);
+            case "volumeattachments", "resourceslices" -> onNode(node, asked, "");
+            case "podcertificaterequests" -> onNode(node, asked, namespace);
             default -> false;
         };
     }
 
-    private boolean onNode(String node, String group, String resource, String name) {
-        return listers.get(group, resource, "", name)
+    private boolean onNode(String node, Attributes asked, String namespace) {
+        return listers.get(asked.apiGroup(), asked.resource(), namespace, asked.name())
                 .map(object -> Trees.text(object, "spec", "nodeName").equals(node))
                 .orElse(false);
     }

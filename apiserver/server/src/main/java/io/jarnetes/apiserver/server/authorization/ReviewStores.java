@@ -89,20 +89,12 @@ public final class ReviewStores {
             JsonNode resources = Trees.find(review, "spec", "resourceAttributes");
             JsonNode paths = Trees.find(review, "spec", "nonResourceAttributes");
             List<FieldError> errors = new ArrayList<>();
-            if (resources != null && paths != null) {
+            if ((resources == null) == (paths == null)) {
                 errors.add(
                         FieldError.invalid(
-                                "spec.nonResourceAttributes",
-                                internal(paths),
-                                "cannot be specified in combination with resourceAttributes"));
-            }
-            if (resources == null && paths == null) {
-                errors.add(
-                        FieldError.invalid(
-                                "spec.resourceAttributes",
-                                null,
-                                "exactly one of nonResourceAttributes or resourceAttributes must"
-                                        + " be specified"));
+                                "spec",
+                                paths == null ? null : internal(paths),
+                                "exactly one of nonResourceAttributes or resourceAttributes must be specified"));
             }
             boolean nobody =
                     Trees.text(review, "spec", "user").isEmpty()

@@ -170,7 +170,7 @@ final class DefinitionController implements Informer.Sink {
         String name = definition.path("metadata").path("name").asString("");
         try {
             boolean terminating = DefinitionStatus.has(definition, "Terminating");
-            stores.terminating(resource(definition), terminating);
+            stores.terminating(resource(definition), terminating || Meta.deleting(definition));
             if (terminating) {
                 if (DefinitionStatus.has(definition, "Established")) {
                     installed.prepare(name, definition);

@@ -1,5 +1,7 @@
 package io.jarnetes.apiserver.server.endpoints;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.schema.codec.GoNumbers;
 import io.jarnetes.base.yaml.Yaml;
@@ -31,7 +33,11 @@ record ApplyConfig(ObjectNode object, @Nullable String strictError) {
         try {
             document = Yaml.read(body);
         } catch (YamlException e) {
-            throw ApiException.badRequest("error decoding YAML: " + YAML + e.getMessage());
+            // Upstream first converts the body for the audit log, unless it begins like JSON.
+            boolean json = new String(body, UTF_8).stripLeading().startsWith("{");
+            throw ApiException.badRequest(
+                    (json ? "error decoding patch: " + YAML : "error encoding patch: ")
+                            + e.getMessage());
         }
         JsonNode tree = GoNumbers.rewritten(document.tree());
         String twice = document.strictError();
@@ -42,7 +48,7 @@ record ApplyConfig(ObjectNode object, @Nullable String strictError) {
             return new ApplyConfig(Trees.object(), null);
         }
         throw ApiException.badRequest(
-                "error decoding YAML: error unmarshaling JSON: while decoding JSON: json: cannot"
+                "error decoding patch: error unmarshaling JSON: while decoding JSON: json: cannot"
                         + " unmarshal "
                         + (tree.isBoolean()
                                 ? "bool"

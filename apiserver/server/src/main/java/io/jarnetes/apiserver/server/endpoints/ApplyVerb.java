@@ -102,7 +102,7 @@ final class ApplyVerb {
         switch (context.fieldValidation()) {
             case IGNORE -> {}
             case WARN -> Warnings.strict(List.of(twice), context.warnings());
-            case STRICT -> throw ApiException.badRequest("error strict decoding YAML: " + twice);
+            case STRICT -> throw ApiException.badRequest("error strict decoding patch: " + twice);
         }
     }
 

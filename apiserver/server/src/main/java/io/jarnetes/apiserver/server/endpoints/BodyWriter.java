@@ -31,7 +31,7 @@ final class BodyWriter {
     }
 
     void send(int status, String contentType, Body body) {
-        if (body.size() >= 0 && (body.size() <= GZIP_FROM_BYTES || !acceptsGzip())) {
+        if (body.size() >= 0 && (body.size() <= GZIP_FROM_BYTES || !Gzip.accepted(request))) {
             start(
                     status,
                     contentType,
@@ -52,17 +52,6 @@ final class BodyWriter {
         headers.addAll(warnings.headers());
         headers.sort(Map.Entry.comparingByKey());
         response.start(status, headers);
-    }
-
-    private boolean acceptsGzip() {
-        for (String value : request.headers().all("Accept-Encoding")) {
-            for (String each : value.split(",")) {
-                if (each.strip().split(";", -1)[0].equals("gzip")) {
-                    return true;
-                }
-            }
-        }
-        return false;
     }
 
     /** Sends a body of unknown length. Its start is held back until it has proved to be long. */
@@ -87,7 +76,7 @@ final class BodyWriter {
             first.add(part);
             if (first.size() > GZIP_FROM_BYTES) {
                 held = null;
-                gzip = acceptsGzip() ? Gzip.create() : null;
+                gzip = Gzip.accepted(request) ? Gzip.create() : null;
                 start(status, contentType, gzip == null ? List.of() : Gzip.HEADERS);
                 first.writeTo(this);
             }

@@ -5,7 +5,6 @@ import io.jarnetes.apiserver.server.authorization.Attributes;
 import io.jarnetes.apiserver.server.authorization.Authorizer;
 import io.jarnetes.apiserver.server.authorization.Decision;
 import io.jarnetes.apiserver.server.authorization.Forbidden;
-import io.jarnetes.apiserver.server.endpoints.request.RequestInfo;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
@@ -42,21 +41,7 @@ final class CreationCheck {
     }
 
     private void check(ResourceCall call) {
-        RequestInfo info = call.info();
-        Attributes asked =
-                new Attributes(
-                        call.request().user(),
-                        "create",
-                        info.namespace(),
-                        info.apiGroup(),
-                        info.apiVersion(),
-                        info.resource(),
-                        info.subresource(),
-                        info.name(),
-                        true,
-                        info.path(),
-                        "",
-                        "");
+        Attributes asked = call.attributes("create");
         Decision decision = authorizer.authorize(asked);
         if (decision.failed()) {
             throw ApiException.internalError(decision.error());

@@ -19,19 +19,23 @@ final class DeleteVerbs {
 
     private final BodyReader bodies;
     private final AdmissionChain admission;
+    private final UnsafeDeletion unsafe;
 
-    DeleteVerbs(TreeCodec codec, AdmissionChain admission) {
+    DeleteVerbs(TreeCodec codec, AdmissionChain admission, UnsafeDeletion unsafe) {
         this.bodies = new BodyReader(codec);
         this.admission = admission;
+        this.unsafe = unsafe;
     }
 
     void handle(Route route, ResourceCall call) {
         ObjectNode given = options(call);
-        // Its feature gate is off.
-        given.remove("ignoreStoreReadErrorWithClusterBreakingPotential");
         DeleteOptions options = DeleteOptionsReader.read(given);
         RequestContext context =
                 call.context(!given.path("dryRun").isEmpty(), "", FieldValidation.IGNORE);
+        if (given.path(DeleteOptionsReader.UNSAFE).asBoolean(false)) {
+            unsafe.handle(route, call, context);
+            return;
+        }
         AdmissionHook admitting =
                 new AdmissionAdapter(
                         admission,

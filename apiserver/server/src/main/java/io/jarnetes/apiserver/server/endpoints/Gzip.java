@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.endpoints;
 
+import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,8 +16,19 @@ final class Gzip extends GZIPOutputStream {
             List.of(Map.entry("Content-Encoding", "gzip"), Map.entry("Vary", "Accept-Encoding"));
 
     private Gzip() throws IOException {
-        super(new ByteArrayOutputStream(), 16 * 1024);
+        super(new ByteArrayOutputStream(), 16 * 1024, true);
         def.setLevel(Deflater.BEST_SPEED);
+    }
+
+    static boolean accepted(ApiRequest request) {
+        for (String value : request.headers().all("Accept-Encoding")) {
+            for (String each : value.split(",")) {
+                if (each.strip().split(";", -1)[0].equals("gzip")) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     static Gzip create() {
@@ -40,6 +52,9 @@ final class Gzip extends GZIPOutputStream {
     /** The last bytes. */
     byte[] rest() {
         try {
+            // Go's reader holds the data of a member's final block back until the next member
+            // begins, so a watch would hang. After a flush, that block is empty.
+            flush();
             finish();
             return take();
         } catch (IOException e) {

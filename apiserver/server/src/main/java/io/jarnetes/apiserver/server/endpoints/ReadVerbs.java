@@ -47,7 +47,15 @@ final class ReadVerbs {
                             options.sendInitialEvents(),
                             options.timeout());
         }
-        watches.run(call.store(), call.readContext(), options, call.encoder(), call.response());
+        // Only a watch that replaces a list is compressed, and never the messages of a WebSocket.
+        boolean compressed =
+                Boolean.TRUE.equals(options.sendInitialEvents())
+                        && options.allowWatchBookmarks()
+                        && Gzip.accepted(call.request())
+                        && call.request().headers().all("Upgrade").isEmpty();
+        try (WatchWriter out = new WatchWriter(call.response(), compressed)) {
+            watches.run(call.store(), call.readContext(), options, call.encoder(), out);
+        }
     }
 
     /** A selector that matches no other object than the one for which the watch was authorized. */

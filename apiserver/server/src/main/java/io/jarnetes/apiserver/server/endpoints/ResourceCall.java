@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.endpoints;
 import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.formats.errors.FieldError;
 import io.jarnetes.apiserver.schema.ResourceDefinition;
+import io.jarnetes.apiserver.server.authorization.Attributes;
 import io.jarnetes.apiserver.server.endpoints.encoding.Encoder;
 import io.jarnetes.apiserver.server.endpoints.encoding.Versions;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
@@ -102,5 +103,23 @@ record ResourceCall(
                 validation,
                 request.deadline(),
                 answer.warnings());
+    }
+
+    /** This request with another verb, for a further permission that it needs. */
+    Attributes attributes(String verb) {
+        RequestInfo info = info();
+        return new Attributes(
+                request.user(),
+                verb,
+                info.namespace(),
+                info.apiGroup(),
+                info.apiVersion(),
+                info.resource(),
+                info.subresource(),
+                info.name(),
+                true,
+                info.path(),
+                "",
+                "");
     }
 }

@@ -89,7 +89,7 @@ public final class ResourceHandler implements ApiHandler {
                         new ApplyVerb(codec, applier, new CreationCheck(authorizer), clock),
                         new CreationCheck(authorizer),
                         admission);
-        this.deletes = new DeleteVerbs(codec, admission);
+        this.deletes = new DeleteVerbs(codec, admission, new UnsafeDeletion(authorizer));
     }
 
     @Override

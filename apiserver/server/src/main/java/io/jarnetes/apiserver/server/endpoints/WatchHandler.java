@@ -5,7 +5,6 @@ import io.jarnetes.apiserver.formats.errors.ApiStatus;
 import io.jarnetes.apiserver.schema.codec.MediaType;
 import io.jarnetes.apiserver.server.endpoints.encoding.Encoder;
 import io.jarnetes.apiserver.server.endpoints.encoding.WatchFrames;
-import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
 import io.jarnetes.apiserver.server.registry.ListOptions;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Store;
@@ -17,7 +16,6 @@ import io.jarnetes.base.log.Log;
 import io.jarnetes.net.server.ResponseClosedException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import tools.jackson.databind.node.ObjectNode;
@@ -56,26 +54,26 @@ public final class WatchHandler {
             RequestContext context,
             ListOptions options,
             Encoder encoder,
-            ApiResponse response)
+            WatchWriter out)
             throws InterruptedException {
         WatchFrames frames = WatchFrames.of(encoder);
         try (ObjectWatch stream = open(store, context, options)) {
-            start(response, encoder);
-            response.onClose(stream::close);
+            start(out, encoder);
+            out.response().onClose(stream::close);
             try {
-                follow(stream, frames, response, deadline(options));
+                follow(stream, frames, out, deadline(options));
             } catch (ApiException e) {
                 // A conversion has failed. Without the error, the client would resume at the same
                 // event for ever, even after the object is gone.
-                response.write(frames.error(e.status().toTree()));
+                out.write(frames.error(e.status().toTree()));
             }
         } catch (WatchRefused refused) {
-            start(response, encoder);
-            response.write(frames.error(refused.status.toTree()));
+            start(out, encoder);
+            out.write(frames.error(refused.status.toTree()));
         } catch (ResponseClosedException e) {
             return;
         }
-        response.end();
+        out.end();
     }
 
     /** Upstream reports a resourceVersion that is too old by an event, not by the HTTP status. */
@@ -100,11 +98,10 @@ public final class WatchHandler {
         }
     }
 
-    private static void start(ApiResponse response, Encoder encoder) {
+    private static void start(WatchWriter out, Encoder encoder) {
         boolean json = encoder.accepted().mediaType() == MediaType.JSON;
         String type = encoder.contentType() + (json ? "" : ";stream=watch");
-        response.start(200, List.of(Map.entry("Content-Type", type)));
-        response.flush();
+        out.start(type);
     }
 
     private long deadline(ListOptions options) {
@@ -117,7 +114,7 @@ public final class WatchHandler {
                 : System.nanoTime() + minTimeout.toNanos() + random.nextLong(minTimeout.toNanos());
     }
 
-    private void follow(ObjectWatch stream, WatchFrames frames, ApiResponse response, long deadline)
+    private void follow(ObjectWatch stream, WatchFrames frames, WatchWriter out, long deadline)
             throws InterruptedException {
         long marksAt = deadline - LAST_BOOKMARK_NANOS;
         boolean marked = marksAt - System.nanoTime() <= 0;
@@ -128,36 +125,35 @@ public final class WatchHandler {
             }
             if (!marked && left <= LAST_BOOKMARK_NANOS) {
                 List<WatchEvent> bookmark = stream.lastBookmark();
-                write(bookmark, frames, response);
+                write(bookmark, frames, out);
                 marked = !bookmark.isEmpty();
             }
             long wait = marked || left <= LAST_BOOKMARK_NANOS ? left : left - LAST_BOOKMARK_NANOS;
             List<WatchEvent> burst =
                     stream.next(wait < SLICE.toNanos() ? Duration.ofNanos(wait) : SLICE);
-            write(burst, frames, response);
-            if (burst.isEmpty() && (stream.ended() || response.closed())) {
+            write(burst, frames, out);
+            if (burst.isEmpty() && (stream.ended() || out.response().closed())) {
                 return;
             }
         }
     }
 
-    private void write(List<WatchEvent> burst, WatchFrames frames, ApiResponse response) {
+    private void write(List<WatchEvent> burst, WatchFrames frames, WatchWriter out) {
         for (WatchEvent event : burst) {
             switch (event) {
                 case WatchEvent.Change change ->
                         encode(change, frames)
                                 .ifPresent(frame -> {
                                     RequestListener.current().notified(change.object().revision());
-                                    response.write(frame);
+                                    out.write(frame);
                                 });
                 case WatchEvent.Bookmark mark ->
-                        response.write(frames.bookmark(mark.revision(), mark.initialEventsEnd()));
-                case WatchEvent.Failure failure ->
-                        response.write(frames.error(status(failure.cause())));
+                        out.write(frames.bookmark(mark.revision(), mark.initialEventsEnd()));
+                case WatchEvent.Failure failure -> out.write(frames.error(status(failure.cause())));
             }
         }
         if (!burst.isEmpty()) {
-            response.flush();
+            out.flush();
         }
     }
 

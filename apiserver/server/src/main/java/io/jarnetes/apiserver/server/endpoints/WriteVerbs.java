@@ -5,6 +5,8 @@ import io.jarnetes.apiserver.formats.errors.FieldError;
 import io.jarnetes.apiserver.schema.GroupVersionKind;
 import io.jarnetes.apiserver.schema.codec.DecodeException;
 import io.jarnetes.apiserver.schema.codec.Decoded;
+import io.jarnetes.apiserver.schema.codec.MediaType;
+import io.jarnetes.apiserver.schema.codec.RawTree;
 import io.jarnetes.apiserver.schema.codec.TreeCodec;
 import io.jarnetes.apiserver.server.admission.AdmissionChain;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
@@ -96,6 +98,7 @@ final class WriteVerbs {
             send(call, applied.created() ? 201 : 200, applied.object());
             return;
         }
+        checkJson(call.request().body());
         Warnings warnings = call.answer().warnings();
         UpdateFunction change =
                 current -> {
@@ -104,6 +107,15 @@ final class WriteVerbs {
                 };
         Updated updated = updated(call, context, change, hook(call, context));
         send(call, updated.created() ? 201 : 200, updated.object());
+    }
+
+    /** Upstream refuses a malformed patch before it looks for the object. */
+    private static void checkJson(byte[] patch) {
+        try {
+            RawTree.read(patch, MediaType.JSON);
+        } catch (DecodeException e) {
+            throw ApiException.badRequest("invalid JSON patch");
+        }
     }
 
     private static Updated updated(

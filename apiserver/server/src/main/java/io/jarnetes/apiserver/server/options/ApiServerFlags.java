@@ -15,6 +15,7 @@ import io.jarnetes.base.flags.Flags;
 import io.jarnetes.base.flags.IgnoredFlags;
 import io.jarnetes.base.flags.MissingFlags;
 import io.jarnetes.base.flags.SharedFlags;
+import io.jarnetes.kubemodel.syntax.IpAddress;
 import io.jarnetes.text.flags.FlagException;
 import io.jarnetes.text.flags.FlagSyntax;
 import java.net.InetAddress;
@@ -267,8 +268,28 @@ public final class ApiServerFlags {
         }
     }
 
+    /** The Endpoints of the Service "kubernetes" must be able to hold the address. */
+    private static void checkEndpointAddress(InetAddress address, List<String> errors) {
+        String range;
+        if (address.isLoopbackAddress()) {
+            range = "loopback range (127.0.0.0/8, ::1/128)";
+        } else if (address.isLinkLocalAddress()) {
+            range = "link-local range (169.254.0.0/16, fe80::/10)";
+        } else if (address.isMCLinkLocal()) {
+            range = "link-local multicast range (224.0.0.0/24, ff02::/10)";
+        } else {
+            return;
+        }
+        errors.add(
+                "cannot use public IP %1$s with endpoint reconciler: <nil>: Invalid value: \"%1$s\": may not be in the %2$s"
+                        .formatted(IpAddress.text(address.getAddress()), range));
+    }
+
     private void checkRequired(List<String> errors) {
         checkKubernetesNodePort(errors);
+        if (!advertiseAddress.get().isEmpty() && !endpointReconciler.get().equals("none")) {
+            checkEndpointAddress(address(advertiseAddress), errors);
+        }
         if (onlyPlugins.changed() && (enablePlugins.changed() || disablePlugins.changed())) {
             errors.add(
                     "admission-control and enable-admission-plugins/disable-admission-plugins flags"

@@ -22,12 +22,8 @@ final class GatedApis {
                     new Gate("DRADeviceTaintRules", "devicetaintrules", ""),
                     new Gate("DRAResourcePoolStatus", "resourcepoolstatusrequests", ""),
                     new Gate("DynamicResourceAllocation", "resourceclaims", ""),
-                    new Gate("GenericWorkload", "workloads", "Pods can't refer to them"),
                     new Gate("MutatingAdmissionPolicy", "mutatingadmissionpolicies", ""),
-                    new Gate(
-                            "PodCertificateRequest",
-                            "podcertificaterequests",
-                            "Pods can't mount their certificates"),
+                    new Gate("PodCertificateRequest", "podcertificaterequests", ""),
                     new Gate("StorageVersionAPI", "storageversions", "this server publishes none"),
                     new Gate("StorageVersionMigrator", "storageversionmigrations", ""),
                     new Gate("VolumeAttributesClass", "volumeattributesclasses", ""));

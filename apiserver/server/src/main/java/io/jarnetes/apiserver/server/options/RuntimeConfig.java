@@ -47,6 +47,9 @@ public record RuntimeConfig(
     }
 
     private boolean serves(ResourceDefinition resource) {
+        if (ResourceTable.removed(resource) <= version.emulated()) {
+            return false;
+        }
         return enabled(resource)
                 || (laterVersions
                         && setting(keys(resource)).orElse(true)

@@ -84,6 +84,12 @@ final class RuntimeConfigCheck {
             }
             return;
         }
+        int removed = named.stream().mapToInt(ResourceTable::removed).max().orElseThrow();
+        if (on && removed <= config.version().emulated()) {
+            throw new IllegalArgumentException(
+                    "--runtime-config=%s: Kubernetes 1.%d has removed this API. Leave it out, or add --emulated-version=1.%d"
+                            .formatted(key, removed, removed - 1));
+        }
         ResourceDefinition oldest =
                 Collections.min(named, Comparator.comparingInt(ResourceTable::introduced));
         if (on

@@ -1,10 +1,17 @@
 package io.jarnetes.apiserver.server.printers;
 
+import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Rows of volumes, classes and drivers. */
 final class StoragePrinters {
@@ -81,18 +88,36 @@ final class StoragePrinters {
         return String.join(",", shown);
     }
 
+    /**
+     * Marks the class that PVCs get: the newest default, and of equally new ones the first by name.
+     * Only a list can tell which that is.
+     *
+     * @param rows one for each class, in the same order
+     */
+    static void markDefault(List<ObjectNode> classes, JsonNode rows) {
+        IntStream.range(0, classes.size())
+                .boxed()
+                .filter(i -> isDefault(classes.get(i)))
+                .min(
+                        Comparator.comparing((Integer i) ->
+                                        Trees.text(classes.get(i), "metadata", "creationTimestamp"))
+                                .reversed()
+                                .thenComparing(i -> Trees.name(classes.get(i))))
+                .ifPresent(i ->
+                        ((ArrayNode) rows.get(i).get("cells"))
+                                .set(0, Trees.name(classes.get(i)) + " (default)"));
+    }
+
+    private static boolean isDefault(JsonNode storageClass) {
+        return Stream.of(
+                        "storageclass.kubernetes.io/is-default-class",
+                        "storageclass.beta.kubernetes.io/is-default-class")
+                .anyMatch(key ->
+                        Trees.text(storageClass, "metadata", "annotations", key).equals("true"));
+    }
+
     private static void storageClass(Row row) {
-        boolean isDefault =
-                List.of(
-                                "storageclass.kubernetes.io/is-default-class",
-                                "storageclass.beta.kubernetes.io/is-default-class")
-                        .stream()
-                        .anyMatch(a ->
-                                row.at("/metadata/annotations")
-                                        .path(a)
-                                        .asString("")
-                                        .equals("true"));
-        row.text(row.str("/metadata/name") + (isDefault ? " (default)" : ""))
+        row.name()
                 .text(row.str("/provisioner"))
                 .text(row.str("/reclaimPolicy", "Delete"))
                 .text(row.str("/volumeBindingMode", "Immediate"))

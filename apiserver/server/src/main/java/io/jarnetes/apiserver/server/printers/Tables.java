@@ -36,6 +36,7 @@ public final class Tables {
     @Inject
     public Tables(Schema schema) {
         this.schema = schema;
+        printers.put("CustomResourceDefinition", DefinitionPrinter::print);
         WorkloadPrinters.addTo(printers);
         NetworkPrinters.addTo(printers);
         CorePrinters.addTo(printers);
@@ -58,6 +59,7 @@ public final class Tables {
             for (JsonNode item : ordered(kind, items)) {
                 rows.add(row(kind, (ObjectNode) item, form, now));
             }
+
         } else {
             rows.add(row(kind, objectOrList, form, now));
         }
@@ -83,9 +85,16 @@ public final class Tables {
         return table;
     }
 
+    /** Adds what only the Table of a list shows, and not that of one object or of an event. */
+    public static void finishList(String kind, List<ObjectNode> items, ObjectNode table) {
+        if (kind.equals("StorageClass")) {
+            StoragePrinters.markDefault(items, table.path("rows"));
+        }
+    }
+
     /** Only FlowSchemas are shown in an order of their own: by precedence, then name. */
     private static Iterable<JsonNode> ordered(String kind, ArrayNode items) {
-        if (!sorts(kind)) {
+        if (!kind.equals("FlowSchema")) {
             return items;
         }
         return items.valueStream()
@@ -144,9 +153,9 @@ public final class Tables {
         return RowText.of(row(row.cells(), row.conditions()), row.times());
     }
 
-    /** Whether the rows of a list are sorted differently from its items. */
-    public static boolean sorts(String kind) {
-        return kind.equals("FlowSchema");
+    /** Whether a row, or its place in a list, depends on the other items. */
+    public static boolean needsWholeList(String kind) {
+        return kind.equals("FlowSchema") || kind.equals("StorageClass");
     }
 
     private Row print(String kind, Row row) {

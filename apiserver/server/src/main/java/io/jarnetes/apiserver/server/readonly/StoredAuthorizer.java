@@ -4,6 +4,7 @@ import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.authorization.Attributes;
 import io.jarnetes.apiserver.server.authorization.Authorizer;
 import io.jarnetes.apiserver.server.authorization.Decision;
+import io.jarnetes.apiserver.server.authorization.NamedAuthorizer;
 import io.jarnetes.apiserver.server.authorization.NodeAuthorizer;
 import io.jarnetes.apiserver.server.authorization.PodIndex;
 import io.jarnetes.apiserver.server.authorization.RbacAuthorizer;
@@ -55,7 +56,7 @@ final class StoredAuthorizer implements Authorizer {
             read(RBAC, "rolebindings", policy.roleBindings());
             hasRoles = true;
         }
-        Authorizer rbac = new RbacAuthorizer(policy);
+        Authorizer rbac = new NamedAuthorizer("rbac", new RbacAuthorizer(policy));
         if (user.nodeName().isEmpty()) {
             return rbac;
         }
@@ -63,11 +64,10 @@ final class StoredAuthorizer implements Authorizer {
             read("", "pods", pods);
             hasPods = true;
         }
-        return new UnionAuthorizer(
-                List.of(
-                        new NodeAuthorizer(
-                                pods, new RegistryListers(registry), BootstrapPolicy.nodeRules()),
-                        rbac));
+        Authorizer node =
+                new NodeAuthorizer(
+                        pods, new RegistryListers(registry), BootstrapPolicy.nodeRules());
+        return new UnionAuthorizer(List.of(new NamedAuthorizer("node", node), rbac));
     }
 
     private void read(String group, String resource, Informer.Sink sink) {

@@ -11,6 +11,9 @@ import tools.jackson.databind.JsonNode;
 /** Reads {@code metav1.DeleteOptions} from a tree; errors are upstream's. */
 public final class DeleteOptionsReader {
 
+    /** The option that asks to delete a value that can't be read. */
+    public static final String UNSAFE = "ignoreStoreReadErrorWithClusterBreakingPotential";
+
     private DeleteOptionsReader() {}
 
     /**
@@ -39,6 +42,17 @@ public final class DeleteOptionsReader {
         List<String> dryRun = new ArrayList<>();
         tree.path("dryRun").forEach(each -> dryRun.add(each.asString("")));
         checkDryRun(dryRun, errors);
+        for (String other :
+                List.of(
+                        "propagationPolicy",
+                        "orphanDependents",
+                        "gracePeriodSeconds",
+                        "preconditions")) {
+            if (tree.path(UNSAFE).asBoolean(false) && tree.hasNonNull(other)) {
+                errors.add(
+                        FieldError.invalid(UNSAFE, true, "cannot be set together with ." + other));
+            }
+        }
         if (!errors.isEmpty()) {
             throw ApiException.invalid("meta.k8s.io", "DeleteOptions", "", errors);
         }

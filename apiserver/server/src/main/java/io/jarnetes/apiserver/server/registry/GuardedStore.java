@@ -91,6 +91,11 @@ public record GuardedStore(Store store, WriteGuard guard) implements Store {
     }
 
     @Override
+    public void deleteUnreadable(RequestContext context, String name) {
+        store.deleteUnreadable(context, name);
+    }
+
+    @Override
     public Listing deleteCollection(
             RequestContext context,
             DeleteOptions options,

@@ -77,6 +77,16 @@ public interface Store {
         throw ApiException.methodNotSupported(resource(), "delete");
     }
 
+    /**
+     * Removes a value that can't be decrypted or decoded. Admission, finalizers and the kind's own
+     * cleanup are skipped, because they need the object.
+     *
+     * @throws ApiException 409 if the object can be read
+     */
+    default void deleteUnreadable(RequestContext context, String name) {
+        throw ApiException.methodNotSupported(resource(), "delete");
+    }
+
     /** Deletes the objects that the options select, and returns them. */
     default Listing deleteCollection(
             RequestContext context,

@@ -80,6 +80,10 @@ final class EtcdWatcher implements ObjectWatch {
         StoredObject previous = readable(event.previous());
         StoredObject object = event.deleted() ? previous : readable(event.kv());
         if (object == null) {
+            if (event.deleted()) {
+                // The client may have seen the object while it was readable.
+                throw expired();
+            }
             return;
         }
         CacheEvent change =

@@ -265,6 +265,32 @@ public final class ResourceStorage {
     }
 
     /**
+     * Deletes a key only while its value can't be read, so that a repair meanwhile is never lost.
+     *
+     * @return false if the value can be read
+     * @throws StorageException NOT_FOUND
+     */
+    public boolean deleteUnreadable(String key, boolean dryRun) {
+        EtcdKv.Kv found = kv.get(key).kv();
+        while (found != null) {
+            try {
+                var _ = decode(found);
+                return false;
+            } catch (UnreadableValueException expected) {
+                if (dryRun) {
+                    return true;
+                }
+            }
+            EtcdKv.Outcome outcome = kv.deleteIf(key, found.modRevision());
+            if (outcome.succeeded()) {
+                return true;
+            }
+            found = outcome.current();
+        }
+        throw new StorageException(StorageException.Kind.NOT_FOUND, key + " doesn't exist");
+    }
+
+    /**
      * @param stored the value in etcd; null if the object came from the cache
      */
     private record Current(@Nullable StoredObject object, byte @Nullable [] stored) {

@@ -22,8 +22,8 @@ class PolicyTextTest {
         assertThat(kinds)
                 .containsExactlyInAnyOrderEntriesOf(
                         Map.of(
-                                "ClusterRole", 69L,
-                                "ClusterRoleBinding", 50L,
+                                "ClusterRole", 73L,
+                                "ClusterRoleBinding", 54L,
                                 "Role", 7L,
                                 "RoleBinding", 7L));
     }

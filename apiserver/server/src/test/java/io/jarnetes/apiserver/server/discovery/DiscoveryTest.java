@@ -25,7 +25,7 @@ class DiscoveryTest {
     @Test
     void listsGroupsByPriority() {
         JsonNode groups = discovery.groupList().path("groups");
-        assertThat(groups.size()).isEqualTo(20);
+        assertThat(groups.size()).isEqualTo(21);
         assertThat(groups.at("/0/name").asString()).isEqualTo("apiregistration.k8s.io");
         assertThat(discovery.group("autoscaling").orElseThrow().at("/preferredVersion/version"))
                 .hasToString("\"v2\"");
@@ -52,7 +52,7 @@ class DiscoveryTest {
     @Test
     void writesAggregatedDiscovery() {
         JsonNode groups = discovery.aggregatedGroups();
-        assertThat(groups.path("items").size()).isEqualTo(20);
+        assertThat(groups.path("items").size()).isEqualTo(21);
         assertThat(groups.at("/items/1/versions/0/resources/2").toString())
                 .startsWith(
                         "{\"resource\":\"deployments\",\"responseKind\":{\"group\":\"\","

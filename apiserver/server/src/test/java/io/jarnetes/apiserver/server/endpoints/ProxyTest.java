@@ -40,11 +40,10 @@ class ProxyTest {
                 "{\"status\":{\"podIP\":\"10.1.0.1\",\"podIPs\":[{\"ip\":\"10.1.0.1\"}]}}",
                 "Content-Type",
                 "application/merge-patch+json");
-        endpoints(
+        endpoint(
                 "full",
-                "{\"ip\":\"10.1.0.1\",\"targetRef\":{\"kind\":\"Pod\",\"namespace\":\"default\",\"name\":\"q\"}}");
-        endpoints("manual", "{\"ip\":\"10.1.0.2\"}");
-        api.call("POST", CORE + "endpoints", "{\"metadata\":{\"name\":\"empty\"}}");
+                "{'addresses':['10.1.0.1'],'targetRef':{'kind':'Pod','namespace':'default','name':'q'}}");
+        endpoint("manual", "{'addresses':['10.1.0.2']}");
     }
 
     @AfterEach
@@ -52,14 +51,16 @@ class ProxyTest {
         api.close();
     }
 
-    private void endpoints(String name, String address) {
-        String subset = "{\"addresses\":[" + address + "],\"ports\":[{\"port\":80}]}";
-        Result made =
-                api.call(
-                        "POST",
-                        CORE + "endpoints",
-                        "{\"metadata\":{\"name\":\"" + name + "\"},\"subsets\":[" + subset + "]}");
-        assertThat(made.status()).isEqualTo(201);
+    private void endpoint(String service, String endpoint) {
+        String slice =
+                """
+                {'metadata': {'name': '%1$s', 'labels': {'kubernetes.io/service-name': '%1$s'}},
+                 'addressType': 'IPv4', 'ports': [{'port': 80}], 'endpoints': [%2$s]}
+                """
+                        .formatted(service, endpoint)
+                        .replace('\'', '"');
+        String path = "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices";
+        assertThat(api.call("POST", path, slice).status()).isEqualTo(201);
     }
 
     private String get(String path) {
@@ -73,9 +74,9 @@ class ProxyTest {
             quoteCharacter = '`',
             value = {
                 "services/empty/proxy/         | 503 no endpoints available for service \"empty\"",
-                "services/manual:80/proxy/     | 503 no endpoints available for service \"manual:80\"",
+                "services/manual:80/proxy/     | 503 no endpoints available for service \"manual\"",
                 "services/full:81/proxy/       | 503 no service port 81 found for service \"full\"",
-                "services/full:web/proxy/      | 503 no endpoints available for service \"full:web\"",
+                "services/full:web/proxy/      | 503 no endpoints available for service \"full\"",
                 "services/ftp:full:80/proxy/   | 400 invalid service request \"ftp:full:80\"",
                 "services/http:none:80/proxy/  | 404 services \"none\" not found",
                 "pods/p:80/proxy/              | 404 pods \"p\" not found"
@@ -88,7 +89,7 @@ class ProxyTest {
     void simulatedPodsAnswerNoProxyRequests() {
         // Without the last slash nothing is dialled, even if the check fails: that gives 301.
         for (String name : new String[] {"full", "full:80", "http:full:80"}) {
-            assertThat(get("services/" + name + "/proxy")).startsWith("501 simulated nodes");
+            assertThat(get("services/" + name + "/proxy")).startsWith("400 simulated nodes");
         }
     }
 }

@@ -10,7 +10,6 @@ import io.jarnetes.apiserver.server.admission.Operation;
 import io.jarnetes.apiserver.server.storage.FakeEtcdKv;
 import io.jarnetes.kubemodel.Trees;
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -78,18 +77,6 @@ class WriteGuardsTest {
         mutation = _ -> response.close();
         assertThat(api.call(response, "DELETE", MAPS, "").status()).isEqualTo(504);
         assertThat(api.call("GET", MAPS, "").body().path("items")).hasSize(2);
-    }
-
-    @Test
-    void theOptionOfUnsafeDeletionIsDropped() {
-        create("a");
-        List<String> seen = new ArrayList<>();
-        mutation = each -> seen.add(String.valueOf(each.options()));
-        api.call(
-                "DELETE",
-                MAPS + "/a",
-                "{\"ignoreStoreReadErrorWithClusterBreakingPotential\":true}");
-        assertThat(seen.getFirst()).contains("DeleteOptions").doesNotContain("ignoreStore");
     }
 
     @Test

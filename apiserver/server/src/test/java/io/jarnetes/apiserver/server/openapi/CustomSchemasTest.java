@@ -99,7 +99,7 @@ class CustomSchemasTest {
                 .isEqualTo(
                         "[\"application/apply-patch+yaml\",\"application/json-patch+json\","
                                 + "\"application/merge-patch+json\"]");
-        assertThat(document.path("definitions").size()).isEqualTo(586);
+        assertThat(document.path("definitions").size()).isEqualTo(626);
     }
 
     @Test

@@ -21,15 +21,15 @@ class OpenApiV2Test {
     void describesEverything() {
         JsonNode document = JsonMapper.shared().readTree(openApi.json());
         assertThat(document.path("swagger").asString()).isEqualTo("2.0");
-        assertThat(document.path("definitions").size()).isEqualTo(584);
-        assertThat(document.path("paths").size()).isEqualTo(408);
+        assertThat(document.path("definitions").size()).isEqualTo(624);
+        assertThat(document.path("paths").size()).isEqualTo(432);
         JsonNode definitions = document.path("definitions");
         assertThat(
                         definitions
                                 .path("io.k8s.apimachinery.pkg.apis.meta.v1.DeleteOptions")
                                 .path("x-kubernetes-group-version-kind")
                                 .size())
-                .isEqualTo(60);
+                .isEqualTo(61);
         assertThat(definitions.path("io.k8s.apimachinery.pkg.util.intstr.IntOrString").toString())
                 .contains("\"type\":\"string\",\"format\":\"int-or-string\"");
         assertThat(
@@ -57,10 +57,10 @@ class OpenApiV2Test {
         UnknownFieldSet document = UnknownFieldSet.parseFrom(openApi.protobuf());
         assertThat(first(document, 1)).isEqualTo(ByteString.copyFromUtf8("2.0"));
         UnknownFieldSet paths = UnknownFieldSet.parseFrom(first(document, 8));
-        assertThat(paths.getField(2).getLengthDelimitedList()).hasSize(408);
+        assertThat(paths.getField(2).getLengthDelimitedList()).hasSize(432);
         UnknownFieldSet definitions = UnknownFieldSet.parseFrom(first(document, 9));
         List<ByteString> named = definitions.getField(1).getLengthDelimitedList();
-        assertThat(named).hasSize(584);
+        assertThat(named).hasSize(624);
         for (ByteString entry : named) {
             UnknownFieldSet pair = UnknownFieldSet.parseFrom(entry);
             if (first(pair, 1).toString(UTF_8).equals("io.k8s.api.core.v1.Container")) {

@@ -25,7 +25,7 @@ class OpenApiV3Test {
     @Test
     void indexesEveryGroupAndVersion() {
         JsonNode paths = JsonMapper.shared().readTree(openApi.index()).path("paths");
-        assertThat(paths.size()).isEqualTo(47);
+        assertThat(paths.size()).isEqualTo(49);
         assertThat(paths.path("apis/apps/v1").path("serverRelativeURL").asString())
                 .matches("/openapi/v3/apis/apps/v1\\?hash=[0-9A-F]{128}")
                 .endsWith(openApi.hash("apis/apps/v1"));

@@ -40,7 +40,7 @@ class ApiServerFlagsTest {
                     feature-gates=Foo=true                     | unrecognized feature gate: Foo
                     feature-gates=WatchList                    | missing bool value for WatchList
                     feature-gates=WatchList=on                 | invalid value of WatchList=on, err: strconv.ParseBool: parsing "on": invalid syntax
-                    feature-gates=APIServerTracing=false       | cannot set feature gate APIServerTracing to false, feature is locked to true
+                    feature-gates=HostnameOverride=false       | cannot set feature gate HostnameOverride to false, feature is locked to true
                     feature-gates=x:WatchList=true             | component not registered: x
                     goaway-chance=0.5                          | --goaway-chance can not be less than 0 or greater than 0.02
                     request-timeout=-1s                        | --request-timeout can not be negative value

@@ -28,14 +28,16 @@ class FlagWarningsTest {
             strings = {
                 "profiling watch-cache=true contention-profiling=false vmodule=",
                 "storage-initialization-timeout=60s shutdown-watch-termination-grace-period=0",
-                "emulated-version=1.36 min-compatibility-version=1.33",
+                "emulated-version=1.37 min-compatibility-version=1.33",
                 "emulated-version=",
+                "advertise-address=127.0.0.1 endpoint-reconciler-type=none",
                 "profiling=false enable-aggregator-routing permit-address-sharing",
                 "runtime-config=batch/v1/cronjobs=false,/v1/pods=0",
                 "feature-gates=WatchList=false,WatchList=true,AllAlpha=false",
                 "feature-gates=ReloadKubeletClientCAFile=true,SystemdWatchdog=true",
                 "runtime-config=api/beta=true,api/v1=true,resource.k8s.io/v1beta1,extensions/v1beta1=false",
-                "feature-gates=ClusterTrustBundle=true runtime-config=certificates.k8s.io/v1beta1",
+                "feature-gates=ClusterTrustBundle=true,PodCertificateRequest=true,HPAScaleToZero=true",
+                "feature-gates=DRAResourcePoolStatus=false,ManifestBasedAdmissionControlConfig=false",
                 "feature-gates=MutatingAdmissionPolicy=false runtime-config=admissionregistration.k8s.io/v1/mutatingadmissionpolicies=false",
                 "feature-gates=ComponentFlagz=false,RotateKubeletServerCertificate=true",
                 "tracing-config-file= tls-curve-preferences= enable-garbage-collector max-connection-bytes-per-sec=0",
@@ -43,6 +45,17 @@ class FlagWarningsTest {
             })
     void defaultsAndEffectiveValuesGetNone(String words) throws FlagException {
         assertThat(warnings(words)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "feature-gates=ClusterTrustBundle=false",
+                "runtime-config=networking.k8s.io/v1beta1"
+            })
+    void anOlderVersionTakesItsOwnSettings(String words) throws FlagException {
+        assertThat(warnings("emulated-version=1.36 " + words))
+                .isEqualTo(warnings("emulated-version=1.36"));
     }
 
     @Test
@@ -62,7 +75,7 @@ class FlagWarningsTest {
                 "log-flush-frequency=1s",
                 "endpoint-reconciler-type=master-count",
                 "feature-gates=WatchListClient=false",
-                "feature-gates=KubeletInUserNamespace=true"
+                "feature-gates=KubeletInUserNamespace=false"
             })
     void otherValuesAreNamed(String word) throws FlagException {
         assertThat(warnings(word))
@@ -103,22 +116,24 @@ class FlagWarningsTest {
             delimiter = '|',
             textBlock =
                     """
-                    emulated-version=1.32 | emulation version 1.32 is not between [1.33, 1.36.0]
-                    emulated-version=1.37 | emulation version 1.37 is not between [1.33, 1.36.0]
-                    emulated-version=2.34 | emulation version 2.34 is not between [1.33, 1.36.0]
+                    emulated-version=1.32 | emulation version 1.32 is not between [1.33, 1.37.0]
+                    emulated-version=1.38 | emulation version 1.38 is not between [1.33, 1.37.0]
+                    emulated-version=2.34 | emulation version 2.34 is not between [1.33, 1.37.0]
                     emulated-version=1.34.3 | patch version not allowed, got: kube=1.34.3
                     emulated-version=wardle=1.34 | component not registered: wardle
                     emulated-version=latest | could not parse "latest" as version
                     emulated-version=1.33,1.34 | duplicate version flag, kube=1.33 and kube=1.34
-                    min-compatibility-version=1.37 | minCompatibilityVersion version 1.37 is not between [1.32, 1.36]
+                    min-compatibility-version=1.38 | minCompatibilityVersion version 1.38 is not between [1.32, 1.37]
                     feature-gates=PodLevelResources=false | --feature-gates=PodLevelResources=false is not supported yet by Jarnetes: this feature is always on; remove this setting
-                    feature-gates=HPAScaleToZero=true | HPAScaleToZero=true is not supported yet by Jarnetes: it lacks
+                    feature-gates=SidecarContainers=true | unrecognized feature gate: SidecarContainers
+                    feature-gates=ManifestBasedAdmissionControlConfig=true | it lacks this feature
+                    feature-gates=EvictionRequestAPI=true | EvictionRequestAPI=true is not supported yet by Jarnetes: it lacks
                     feature-gates=ComponentFlagz=true | ComponentFlagz=true is not supported yet
                     feature-gates=AllBeta=false | AllBeta=false is not supported yet
                     feature-gates=AllAlpha=true | AllAlpha=true is not supported yet
                     feature-gates=WatchList=false emulated-version=1.33 | WatchList=false is not supported yet
                     feature-gates=EnvFiles=true emulated-version=1.33 | cannot set feature gate EnvFiles to true, feature is PreAlpha at emulated version 1.33, min compatibility version 1.32
-                    feature-gates=ClusterTrustBundle=true | add --runtime-config=certificates.k8s.io/v1beta1/clustertrustbundles=true
+                    feature-gates=DRAResourcePoolStatus=true | add --runtime-config=resource.k8s.io/v1alpha3/resourcepoolstatusrequests=true
                     feature-gates=MutatingAdmissionPolicy=false | add --runtime-config=admissionregistration.k8s.io/v1/mutatingadmissionpolicies=false
                     runtime-config=x=maybe | runtime-config invalid key x
                     runtime-config=batch/v1=maybe | invalid value of batch/v1: maybe, err: strconv.ParseBool: parsing "maybe": invalid syntax
@@ -133,6 +148,10 @@ class FlagWarningsTest {
                     runtime-config=storage.k8s.io/v1/volumeattributesclasses emulated-version=1.33 | cannot enable resource storage.k8s.io/v1, Resource=volumeattributesclasses in runtime-config because it is introduced at 1.34 after
                     log-flush-frequency=often | invalid argument "often" for "--log-flush-frequency" flag: time: invalid duration "often"
                     delete-collection-workers=x | invalid argument "x" for "--delete-collection-workers" flag: strconv.ParseInt: parsing "x": invalid syntax
+                    advertise-address=127.0.0.1 | cannot use public IP 127.0.0.1 with endpoint reconciler: <nil>: Invalid value: "127.0.0.1": may not be in the loopback range
+                    runtime-config=networking.k8s.io/v1beta1 | Kubernetes 1.37 has removed this API. Leave it out, or add --emulated-version=1.36
+                    advertise-address=fe80::1 | may not be in the link-local range
+                    advertise-address=224.0.0.1 | may not be in the link-local multicast range
                     vmodule=x | "x" does not have the pattern=N format
                     logging-format=x | format: Invalid value: "x": Unsupported log format
                     log-json-split-stream | options.json.splitStream: Forbidden: Feature LoggingAlphaOptions is disabled

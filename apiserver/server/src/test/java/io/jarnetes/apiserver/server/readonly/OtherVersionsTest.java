@@ -178,15 +178,15 @@ class OtherVersionsTest {
                     apis/discovery.k8s.io/v1/namespaces/n/endpointslices/a /endpoints/0/hints/forZones/0/name west
                     apis/flowcontrol.apiserver.k8s.io/v1/prioritylevelconfigurations/a /spec/limited/nominalConcurrencyShares 30
                     apis/networking.k8s.io/v1/ipaddresses/a /spec/parentRef/name web
-                    apis/certificates.k8s.io/v1beta1/clustertrustbundles/a /spec/signerName a/b
+                    apis/certificates.k8s.io/v1/clustertrustbundles/a /spec/signerName a/b
                     apis/autoscaling/v2/namespaces/n/horizontalpodautoscalers/d /spec/metrics/0/resource/target/averageUtilization 60
                     apis/rbac.authorization.k8s.io/v1/namespaces/n/roles/a /rules/0/resources/0 pods
                     apis/node.k8s.io/v1/runtimeclasses/a /handler runc
                     apis/resource.k8s.io/v1/resourceslices/a /spec/devices/0/nodeName node-1
-                    apis/resource.k8s.io/v1beta2/devicetaintrules/a /spec/taint/key hot
+                    apis/resource.k8s.io/v1/devicetaintrules/a /spec/taint/key hot
                     apis/coordination.k8s.io/v1beta1/namespaces/n/leasecandidates/a /spec/binaryVersion 1.32.0
                     apis/coordination.k8s.io/v1beta1/namespaces/n/leasecandidates/a /spec/renewTime 1970-01-01T00:00:01.000006Z
-                    apis/storagemigration.k8s.io/v1beta1/storageversionmigrations/a /spec/resource/resource pods
+                    apis/storagemigration.k8s.io/v1/storageversionmigrations/a /spec/resource/resource pods
                     api/v1/namespaces/n/secrets/a /data/k AQID
                     api/v1/namespaces/n/secrets/a /metadata/generation 256
                     api/v1/namespaces/n/secrets/a /immutable true

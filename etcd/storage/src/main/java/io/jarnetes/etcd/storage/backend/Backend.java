@@ -293,6 +293,9 @@ public final class Backend implements AutoCloseable {
 
     private void write(Batch frozen) {
         synchronized (fileLock) {
+            if (state.committing() != frozen) {
+                return; // close() came first
+            }
             try {
                 open.file().commit(frozen::writeTo);
             } catch (RuntimeException | Error e) {
@@ -395,6 +398,11 @@ public final class Backend implements AutoCloseable {
     public void close() {
         synchronized (fileLock) {
             if (failure == null) {
+                // The thread that was given this batch may not have begun.
+                Batch frozen = state.committing();
+                if (frozen != null) {
+                    write(frozen);
+                }
                 commit();
             }
             closeWithoutCommit();

@@ -134,6 +134,17 @@ class BackendTest {
     }
 
     @Test
+    void closeWritesABatchWhoseThreadHasNotBegun() {
+        backend.put(Bucket.META, b("a"), b("1"));
+        Backend.Commit late = Objects.requireNonNull(backend.freeze());
+        backend.put(Bucket.META, b("b"), b("2"));
+        backend.close();
+        late.run();
+        assertThat(file.commits()).isEqualTo(2);
+        assertThat(scan(Backend.over(file.copy(), options()), Bucket.META)).hasSize(2);
+    }
+
+    @Test
     void closeDoesNotWaitAfterAFailedCommit() {
         backend.put(Bucket.META, b("a"), b("1"));
         file.fail();

@@ -1,5 +1,6 @@
 package io.jarnetes.kubemodel.objects.workloads;
 
+import io.jarnetes.kubemodel.IntOrPercent;
 import io.jarnetes.kubemodel.KubeObject;
 import tools.jackson.databind.JsonNode;
 
@@ -39,6 +40,12 @@ public final class StatefulSet extends RevisionedWorkload {
     /** Pods with lower ordinals keep the old template. */
     public int partition() {
         return number(0, "spec", "updateStrategy", "rollingUpdate", "partition");
+    }
+
+    /** How many pods may be unavailable during an update; at least one. */
+    public int maxUnavailable() {
+        JsonNode limit = at("spec", "updateStrategy", "rollingUpdate", "maxUnavailable");
+        return Math.max(1, IntOrPercent.roundedDown(limit, replicas(), 1));
     }
 
     public JsonNode volumeClaimTemplates() {

@@ -9,6 +9,7 @@ import io.jarnetes.tests.support.Jar;
 import io.jarnetes.tests.support.JavaCommand;
 import io.jarnetes.tests.support.TestPorts;
 import io.jarnetes.tests.support.Tools;
+import io.jarnetes.tests.support.UpstreamPrograms;
 import io.jarnetes.tests.support.scenarios.LongTest;
 import io.jarnetes.text.Shell;
 import java.io.IOException;
@@ -91,7 +92,7 @@ class OpenComparisonTest {
                         KEYS);
         try (var _ =
                 new UpstreamProcess(
-                        "kubernetes/usr/bin/kube-apiserver", args, dir.resolve("log"))) {
+                        UpstreamPrograms.KUBERNETES + "kube-apiserver", args, dir.resolve("log"))) {
             Tools upstream = upstreamTools(port);
             upstream.until("kubectl get --raw /readyz", "ok"::equals);
             create(upstream, "definitions.yaml");

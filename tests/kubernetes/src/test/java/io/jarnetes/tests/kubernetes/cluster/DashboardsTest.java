@@ -99,7 +99,7 @@ class DashboardsTest {
         String lifetime = "apiserver_client_certificate_expiration_seconds";
         double days = all.sum(lifetime + "_sum") / all.sum(lifetime + "_count") / (24 * 3600);
         assertThat(days).isCloseTo(PkiOptions.DEFAULT_DAYS, within(1.0));
-        assertThat(all.sum("kubernetes_build_info", "major=1", "minor=36")).isEqualTo(3);
+        assertThat(all.sum("kubernetes_build_info", "major=1", "minor=37")).isEqualTo(3);
         assertThat(all.sum("scheduler_pod_scheduling_sli_duration_seconds_count")).isEqualTo(1);
         assertThat(all.sum("workqueue_adds_total", "name=serviceaccount"))
                 .isGreaterThanOrEqualTo(4);

@@ -121,7 +121,7 @@ class ApiServerPeersTest {
                 .containsExactly("default", "kube-node-lease", "kube-public", "kube-system");
         String rbac = "/apis/rbac.authorization.k8s.io/v1/";
         assertThat(Trees.items(admin(server, "GET", rbac + "clusterroles", ""), "items"))
-                .hasSize(69);
+                .hasSize(73);
         JsonNode endpoints =
                 admin(server, "GET", "/api/v1/namespaces/default/endpoints/kubernetes", "");
         assertThat(endpoints.path("subsets").toString()).contains("192.0.2.10");

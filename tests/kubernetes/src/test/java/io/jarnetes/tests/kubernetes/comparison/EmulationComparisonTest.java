@@ -1,7 +1,7 @@
 package io.jarnetes.tests.kubernetes.comparison;
 
 import io.jarnetes.tests.support.Seeds;
-import java.util.ArrayList;
+import io.jarnetes.tests.support.UpstreamPrograms;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -12,9 +12,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Our emulated versions beside upstream's 1.34, as itself and emulating 1.33. */
+/** Our emulated versions beside those of upstream's 1.34 and 1.37. */
 @Tag("kubernetes")
 class EmulationComparisonTest {
 
@@ -36,7 +37,8 @@ class EmulationComparisonTest {
                     "[[1]].flatten() == [1]",
                     "[1].reverse() == [1]",
                     "[1].distinct() == [1]",
-                    "lists.range(1) == [0]");
+                    "lists.range(1) == [0]",
+                    "[1].includes(1)");
 
     private static final String SELECTOR =
             "{'metadata':{'name':'a'},'spec':{'selectors':[{'cel':{'expression':'CEL'}}]}}";
@@ -69,33 +71,30 @@ class EmulationComparisonTest {
 
     private final SoftAssertions softly = new SoftAssertions();
 
-    static Stream<Both<List<String>>> flags() {
-        List<String> older = new ArrayList<>(List.of("--emulated-version=kube=1.33"));
-        if (UpstreamVersion.chosen() == UpstreamVersion.SERVED) {
-            // Like a real 1.33, we stay compatible with 1.32 by default. Upstream's 1.36 doesn't,
-            // so both get the flag.
-            older.add("--min-compatibility-version=1.33");
-        }
-        String newer = "--emulated-version=1.34";
-        List<String> betas = new ArrayList<>(older);
-        betas.addAll(
-                List.of(
-                        "--feature-gates=DynamicResourceAllocation=true",
-                        "--runtime-config=resource.k8s.io/v1beta1,resource.k8s.io/v1beta2,storage.k8s.io/v1beta1=true,batch/v1/cronjobs=false",
-                        "--emulation-forward-compatible"));
+    static Stream<String> flags() {
         return Seeds.pick(
                 "emulation comparisons",
                 1,
                 Stream.of(
-                        new Both<>(older, older),
-                        new Both<>(List.of(newer), List.of(newer)),
-                        new Both<>(betas, betas)));
+                        "--emulated-version=kube=1.33",
+                        "--emulated-version=kube=1.33 --emulation-forward-compatible --feature-gates=DynamicResourceAllocation=true --runtime-config=resource.k8s.io/v1beta1,resource.k8s.io/v1beta2,storage.k8s.io/v1beta1=true,batch/v1/cronjobs=false",
+                        "--emulated-version=1.34",
+                        "--emulated-version=1.35",
+                        "--emulated-version=1.36 --runtime-config=networking.k8s.io/v1beta1",
+                        "--min-compatibility-version=1.37"));
     }
 
     @ParameterizedTest
     @MethodSource("flags")
-    void resourcesVersionAndLibrariesAreUpstreams(Both<List<String>> flags) throws Exception {
-        try (ServerPair servers = new ServerPair("emulation.log", flags)) {
+    void resourcesVersionAndLibrariesAreUpstreams(String words) throws Exception {
+        // Upstream's 1.37 lacks 1.33, and its 1.34 isn't compatible with 1.33 as a real 1.34 is.
+        String folder =
+                words.matches(".*=1[.]3[34].*")
+                        ? "kubernetes/usr/bin/"
+                        : UpstreamPrograms.KUBERNETES;
+        List<String> flags = List.of(words.split(" "));
+        try (ServerPair servers =
+                new ServerPair(folder, "emulation.log", new Both<>(flags, flags))) {
             Both<JsonNode> version = get(servers, "/version");
             for (String field : List.of("emulationMinor", "minCompatibilityMinor")) {
                 same(field, version.map(each -> List.of(each.required(field))));
@@ -113,7 +112,7 @@ class EmulationComparisonTest {
             same(
                     root,
                     servers.send("GET", root, headers, "")
-                            .map(reply -> reply.json().required("items").values()));
+                            .map(reply -> comparable(reply.json()).required("items").values()));
         }
         Both<JsonNode> groups = get(servers, "/apis");
         same("groups", groups.map(each -> each.required("groups").values()));
@@ -161,7 +160,24 @@ class EmulationComparisonTest {
     }
 
     private static Both<JsonNode> get(ServerPair servers, String path) throws Exception {
-        return servers.send("GET", path, "").map(reply -> reply.json());
+        return servers.send("GET", path, "").map(reply -> comparable(reply.json()));
+    }
+
+    /** A real 1.34 lacks the status of CSINodes, which 1.37 serves for every emulated version. */
+    private static JsonNode comparable(JsonNode tree) {
+        if (tree.path("paths") instanceof ObjectNode paths) {
+            paths.remove("/apis/storage.k8s.io/v1/csinodes/{name}/status");
+            return tree;
+        }
+        for (JsonNode resource : tree.findParents("singularResource")) {
+            if (resource.path("resource").asString("").equals("csinodes")) {
+                ((ObjectNode) resource).remove("subresources");
+            }
+        }
+        if (tree.path("resources") instanceof ArrayNode resources) {
+            resources.removeIf(each -> each.path("name").asString("").equals("csinodes/status"));
+        }
+        return tree;
     }
 
     private <T> void same(String what, Both<Collection<T>> items) {

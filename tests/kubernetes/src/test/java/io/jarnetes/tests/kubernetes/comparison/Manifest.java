@@ -24,11 +24,11 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record Manifest(String path, List<String> subresources, ObjectNode object) {
 
-    /** Without the kinds and versions that upstream doesn't have yet. */
+    /** Without the versions that upstream has removed. */
     static List<Manifest> builtIn() throws IOException, YamlException {
         byte[] text = Files.readAllBytes(Path.of("src/test/testdata/comparison/objects.yaml"));
         return Trees.objects(Yaml.read(text).tree(), "objects").stream()
-                .filter(object -> UpstreamVersion.chosen().has(resource(object)))
+                .filter(object -> ResourceTable.removed(resource(object)) == Integer.MAX_VALUE)
                 .map(Manifest::of)
                 .toList();
     }

@@ -12,18 +12,13 @@ import tools.jackson.databind.JsonNode;
 /**
  * The servers to which manifests go, with all beta versions on. Upstream serves some beta kinds
  * only with a feature gate. These kinds have a pair of their own, because the gates also enable
- * fields of Pods and Leases.
+ * fields of Leases.
  */
 final class ManifestServers implements AutoCloseable {
 
     /** By kind. */
     private static final Map<String, String> GATES =
-            Map.of(
-                    "ClusterTrustBundle", "ClusterTrustBundle",
-                    "DeviceTaintRule", "DRADeviceTaintRules",
-                    "LeaseCandidate", "CoordinatedLeaderElection",
-                    "PodCertificateRequest", "PodCertificateRequest",
-                    "StorageVersionMigration", "StorageVersionMigrator");
+            Map.of("LeaseCandidate", "CoordinatedLeaderElection");
 
     private static final List<String> FLAGS =
             List.of(
@@ -56,15 +51,12 @@ final class ManifestServers implements AutoCloseable {
     private static List<String> gatesOfBetaKinds() {
         return ResourceTable.known().all().stream()
                 .filter(each -> each.version().contains("beta") && GATES.containsKey(each.kind()))
-                .filter(UpstreamVersion.chosen()::has)
                 .map(each -> GATES.get(each.kind()) + "=true")
                 .toList();
     }
 
-    private static ServerPair start(String log, List<String> moreGates)
+    private static ServerPair start(String log, List<String> gates)
             throws IOException, FlagException {
-        List<String> gates = new ArrayList<>(KnownDifferences.gates());
-        gates.addAll(moreGates);
         List<String> upstream = new ArrayList<>(FLAGS);
         gates.forEach(each -> upstream.add("--feature-gates=" + each));
         // Each server stores what it does for users. Protobuf reads an empty list back as none.

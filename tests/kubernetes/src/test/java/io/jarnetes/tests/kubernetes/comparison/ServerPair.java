@@ -10,6 +10,7 @@ import io.jarnetes.apiserver.server.options.ApiServerFlags;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.TestPorts;
+import io.jarnetes.tests.support.UpstreamPrograms;
 import io.jarnetes.text.flags.FlagException;
 import java.io.IOException;
 import java.net.URI;
@@ -65,13 +66,21 @@ final class ServerPair implements AutoCloseable {
 
     /** A pair for one test, with more flags for each server. */
     ServerPair(String log, Both<List<String>> more) throws IOException, FlagException {
+        this(UpstreamPrograms.KUBERNETES, log, more);
+    }
+
+    /**
+     * @param folder of upstream's API server, among the {@link UpstreamPrograms}
+     */
+    ServerPair(String folder, String log, Both<List<String>> more)
+            throws IOException, FlagException {
         Path reports = Files.createDirectories(Path.of("target/comparison"));
         dir = Files.createTempDirectory(reports, "servers");
         etcd = new UpstreamEtcd(dir);
         int port = TestPorts.take(1).getFirst();
         upstream =
                 new UpstreamProcess(
-                        UpstreamVersion.chosen().program(),
+                        folder + "kube-apiserver",
                         arguments(UPSTREAM, port, more.upstream()),
                         reports.resolve(log));
         ApiServerFlags flags = new ApiServerFlags();

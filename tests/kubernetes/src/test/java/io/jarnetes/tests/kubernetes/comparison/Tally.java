@@ -15,6 +15,8 @@ import java.util.Map;
 final class Tally {
 
     private static final int MAX_SHRUNK = 5;
+
+    /** For one block of seeds. All blocks together have more than 99 %. */
     private static final double MIN_EQUAL_SHARE = 0.98;
 
     /** A known difference that matches too much would hide faults. */

@@ -24,16 +24,12 @@ class KubernetesExchangeTest {
     private static final String JSON = "application/json";
     private static final String PROTOBUF = "application/vnd.kubernetes.protobuf";
 
-    /**
-     * Prints one object on each line, without those that an API server writes at its start.
-     * Upstream's 1.34 doesn't know a node's declaredFeatures yet.
-     */
+    /** Prints one object on each line, without those that an API server writes at its start. */
     private static final String OBJECTS =
             "get all,secrets,configmaps,serviceaccounts,widgets,endpointslices,controllerrevisions,"
                     + "pdb,pvc,pv,storageclasses,events,leases,nodes,namespaces,crds"
                     + " -A --show-managed-fields -o json"
-                    + " | jq -cS '.items[] | select(.metadata.namespace | IN(\"default\", \"kube-system\") | not)"
-                    + " | del(.status.declaredFeatures)'";
+                    + " | jq -cS '.items[] | select(.metadata.namespace | IN(\"default\", \"kube-system\") | not)'";
 
     @TempDir Path dir;
 

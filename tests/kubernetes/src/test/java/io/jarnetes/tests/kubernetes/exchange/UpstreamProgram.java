@@ -14,7 +14,7 @@ record UpstreamProgram(Process process) implements AutoCloseable {
     static final String SCHEDULER = "kube-scheduler";
 
     static Path path(String program) {
-        return UpstreamPrograms.path("kubernetes/usr/bin/" + program);
+        return UpstreamPrograms.path(UpstreamPrograms.KUBERNETES + program);
     }
 
     static UpstreamProgram start(String program, List<String> args, Path logs) throws IOException {

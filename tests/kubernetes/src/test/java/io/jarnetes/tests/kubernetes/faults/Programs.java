@@ -46,7 +46,7 @@ record Programs(List<String> jarnetes, Map<String, List<String>> replaced) {
     }
 
     private static Map<String, List<String>> upstream(Path data) {
-        String folder = UpstreamPrograms.path("kubernetes/usr/bin") + "/";
+        String folder = UpstreamPrograms.path(UpstreamPrograms.KUBERNETES) + "/";
         return Map.of(
                 "etcd",
                 List.of(UpstreamPrograms.etcd("3.5.30", "etcd").toString()),

@@ -5,6 +5,7 @@ import io.jarnetes.base.log.Log;
 import io.jarnetes.tests.kubernetes.comparison.UpstreamProcess;
 import io.jarnetes.tests.kubernetes.histories.Action.Request;
 import io.jarnetes.tests.support.Eventually;
+import io.jarnetes.tests.support.UpstreamPrograms;
 import io.jarnetes.text.flags.FlagException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,7 +59,7 @@ final class UpstreamCluster implements AutoCloseable {
                         "--kube-api-burst=1000"));
         Path logs = Files.createDirectories(Path.of("target/histories"));
         return new UpstreamProcess(
-                "kubernetes/usr/bin/" + program, args, logs.resolve(program + ".log"));
+                UpstreamPrograms.KUBERNETES + program, args, logs.resolve(program + ".log"));
     }
 
     void reset() {

@@ -74,7 +74,7 @@ record WorkloadActions(Choices choose, PodActions pods) {
                                 update(true),
                                 update(false),
                                 retention(),
-                                "updateStrategy: {rollingUpdate: {partition: %d}}"
+                                "updateStrategy: {rollingUpdate: {partition: %d, maxUnavailable: 2}}"
                                         .formatted(choose.upTo(2))));
     }
 

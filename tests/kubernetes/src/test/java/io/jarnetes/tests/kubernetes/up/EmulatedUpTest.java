@@ -23,7 +23,7 @@ class EmulatedUpTest {
 
     @Test
     void theClusterWorksAndWarns() throws IOException {
-        List<Integer> minors = List.of(33, 34, 35, 36, 33);
+        List<Integer> minors = List.of(33, 34, 35, 36, 37, 33);
         int starts = Seeds.rounds("emulated restarts", 1, minors.size());
         for (int i = 0; i < starts; i++) {
             try (Jar jar = up(minors.get(i))) {

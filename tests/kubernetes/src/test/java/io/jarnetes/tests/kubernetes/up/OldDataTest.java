@@ -263,12 +263,14 @@ class OldDataTest {
         return object;
     }
 
-    /** Fields may be added, because newer versions have more defaults. */
+    /** Fields may be added, because newer versions have more defaults, and so may default rules. */
     private static void compare(String path, JsonNode old, JsonNode now, List<String> differences) {
         if (old.isObject()) {
             old.forEachEntry(
                     (key, value) -> compare(path + "." + key, value, now.path(key), differences));
-        } else if (old.isArray() && old.size() == now.size()) {
+        } else if (old.isArray()
+                && (old.size() == now.size()
+                        || path.matches("ClusterRole /system:\\S+ \\.rules"))) {
             for (int i = 0; i < old.size(); i++) {
                 compare(path + "[" + i + "]", old.path(i), now.path(i), differences);
             }

@@ -28,6 +28,16 @@ import tools.jackson.databind.node.ObjectNode;
 @Singleton
 public final class RequestMatcher {
 
+    /** Each as {@code resource.group}. */
+    public static final Set<String> REVIEWS =
+            Set.of(
+                    "selfsubjectreviews.authentication.k8s.io",
+                    "tokenreviews.authentication.k8s.io",
+                    "localsubjectaccessreviews.authorization.k8s.io",
+                    "selfsubjectaccessreviews.authorization.k8s.io",
+                    "selfsubjectrulesreviews.authorization.k8s.io",
+                    "subjectaccessreviews.authorization.k8s.io");
+
     private static final String CONFIGURATION_GROUP = "admissionregistration.k8s.io";
     private static final Set<String> CONFIGURATIONS =
             Set.of(
@@ -57,12 +67,13 @@ public final class RequestMatcher {
     }
 
     /**
-     * Whether a request is about webhooks or policies themselves. Those are never asked about it:
-     * one that refuses everything could not be removed otherwise.
+     * Whether no webhook or policy is asked about a request. One that refuses everything would lock
+     * everybody out if it saw reviews, and could not be removed if it saw its own configuration.
      */
     public static boolean isExempt(AdmissionAttributes request) {
-        return request.group().equals(CONFIGURATION_GROUP)
-                && CONFIGURATIONS.contains(request.resource());
+        return REVIEWS.contains(request.resource() + "." + request.group())
+                || (request.group().equals(CONFIGURATION_GROUP)
+                        && CONFIGURATIONS.contains(request.resource()));
     }
 
     /**

@@ -97,5 +97,8 @@ final class NodePods {
         request.requireOfNode(
                 request.keeps("status", "extendedResourceClaimStatus"),
                 "cannot update extended resource claim status");
+        request.requireOfNode(
+                request.keeps("status", "nodeAllocatableResourceClaimStatuses"),
+                "cannot update node allocatable resource claim statuses");
     }
 }

@@ -5,6 +5,9 @@ import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.Operation;
 import io.jarnetes.apiserver.server.admission.plugins.Refusals;
+import io.jarnetes.apiserver.server.authorization.Attributes;
+import io.jarnetes.apiserver.server.authorization.Authorizer;
+import io.jarnetes.apiserver.server.authorization.Decision;
 import io.jarnetes.apiserver.server.lookup.Listers;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.GoQuote;
@@ -54,6 +57,23 @@ record NodeRequest(String node, AdmissionAttributes attributes, Listers listers)
         if (!allowed) {
             throw refusal("node " + GoQuote.of(node) + " " + why);
         }
+    }
+
+    /**
+     * Asks the authorizer for a permission that replaces a volume of the pod. Its resource is not a
+     * real one, but the audience or signer that the node wants for this service account.
+     */
+    Decision permission(Authorizer authorizer, String verb, String wanted, String account) {
+        return authorizer.authorize(
+                Attributes.resource(
+                        attributes.user(),
+                        verb,
+                        attributes.group(),
+                        "v1",
+                        wanted,
+                        "",
+                        attributes.namespace(),
+                        account));
     }
 
     /** A pod of the request's namespace. */

@@ -52,6 +52,8 @@ public record NodeRestriction(Listers listers, Authorizer authorizer) implements
             case "nodes" -> node(request);
             case "persistentvolumeclaims" -> claim(request);
             case "serviceaccounts" -> new NodeTokens(request, authorizer).check();
+            case "podcertificaterequests.certificates.k8s.io" ->
+                    new NodeCertificates(request, authorizer).check();
             case "leases.coordination.k8s.io" -> lease(request);
             case "csinodes.storage.k8s.io" -> requireOwnName("CSINode", request);
             case "resourceslices.resource.k8s.io" -> resourceSlice(request);

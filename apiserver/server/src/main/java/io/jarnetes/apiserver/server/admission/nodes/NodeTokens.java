@@ -4,7 +4,6 @@ import io.jarnetes.apiserver.formats.errors.Aggregate;
 import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.server.admission.AdmissionAttributes;
 import io.jarnetes.apiserver.server.admission.plugins.PodReferences;
-import io.jarnetes.apiserver.server.authorization.Attributes;
 import io.jarnetes.apiserver.server.authorization.Authorizer;
 import io.jarnetes.apiserver.server.authorization.Decision;
 import io.jarnetes.kubemodel.Trees;
@@ -46,13 +45,9 @@ record NodeTokens(NodeRequest request, Authorizer authorizer) {
         List<String> audiences = Trees.texts(request.object(), "spec", "audiences");
         request.require(audiences.size() <= 1, "node may only request 0 or 1 audiences");
         String audience = audiences.isEmpty() ? "" : audiences.getFirst();
-        request.require(
-                needs(pod, audience) || granted(audience),
-                "audience "
-                        + GoQuote.of(audience)
-                        + " not found in pod spec volume, "
-                        + attributes.user().name()
-                        + " is not authorized to request tokens for this audience");
+        if (!needs(pod, audience)) {
+            requirePermission(audience);
+        }
     }
 
     private ObjectNode boundPod(JsonNode reference) {
@@ -77,28 +72,20 @@ record NodeTokens(NodeRequest request, Authorizer authorizer) {
         return pod;
     }
 
-    private boolean granted(String audience) {
-        AdmissionAttributes attributes = request.attributes();
-        Attributes asked =
-                Attributes.resource(
-                        attributes.user(),
+    private void requirePermission(String audience) {
+        String user = request.attributes().user().name();
+        Decision decision =
+                request.permission(
+                        authorizer,
                         "request-serviceaccounts-token-audience",
-                        "",
-                        "v1",
                         audience,
-                        "",
-                        attributes.namespace(),
-                        attributes.name());
-        Decision decision = authorizer.authorize(asked);
+                        request.attributes().name());
+        String what = " to request tokens for audience " + GoQuote.of(audience);
         request.require(
-                decision.allowed() || !decision.failed(),
-                "audience "
-                        + GoQuote.of(audience)
-                        + " not found in pod spec volume, error authorizing "
-                        + attributes.user().name()
-                        + " to request tokens for this audience: "
-                        + decision.error());
-        return decision.allowed();
+                decision.allowed(),
+                decision.failed()
+                        ? "error authorizing " + user + what + ": " + decision.error()
+                        : user + " is not authorized" + what);
     }
 
     /** A volume that can't be looked up matters only if no other one needs the audience. */

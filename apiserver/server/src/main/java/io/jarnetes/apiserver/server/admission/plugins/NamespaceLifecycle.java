@@ -43,7 +43,7 @@ final class NamespaceLifecycle implements AdmissionPlugin {
 
     @Override
     public boolean handles(Operation operation) {
-        return operation != Operation.CONNECT;
+        return operation == Operation.CREATE || operation == Operation.DELETE;
     }
 
     @Override
@@ -60,8 +60,7 @@ final class NamespaceLifecycle implements AdmissionPlugin {
         }
         String name = attributes.namespace();
         ObjectNode namespace = listers.namespace(name);
-        if (attributes.operation() == Operation.CREATE
-                && (isTerminating(namespace) || justDeleted(name))) {
+        if (isTerminating(namespace) || justDeleted(name)) {
             throw terminating(attributes, name);
         }
     }

@@ -54,6 +54,8 @@ final class Standards {
                     "net.ipv4.tcp_keepalive_probes");
     private static final Set<String> SYSCTLS_32 =
             with(SYSCTLS_29, "net.ipv4.tcp_rmem", "net.ipv4.tcp_wmem");
+    private static final Set<String> SYSCTLS_37 =
+            with(SYSCTLS_32, "net.ipv4.tcp_slow_start_after_idle", "net.ipv4.tcp_notsent_lowat");
 
     private static final List<Check> BASELINE =
             List.of(
@@ -85,7 +87,8 @@ final class Standards {
                             since(0, pod -> BaselineChecks.sysctls(pod, SYSCTLS)),
                             since(27, pod -> BaselineChecks.sysctls(pod, SYSCTLS_27)),
                             since(29, pod -> BaselineChecks.sysctls(pod, SYSCTLS_29)),
-                            since(32, pod -> BaselineChecks.sysctls(pod, SYSCTLS_32))),
+                            since(32, pod -> BaselineChecks.sysctls(pod, SYSCTLS_32)),
+                            since(37, pod -> BaselineChecks.sysctls(pod, SYSCTLS_37))),
                     check(NEVER, since(0, BaselineChecks::hostProcess)));
 
     private static final List<Check> RESTRICTED =

@@ -84,7 +84,7 @@ record Parameters(Listers listers, RequestMatcher matcher) {
             ResourceDefinition resource, JsonNode reference, String namespace) {
         String name = Trees.text(reference, "name");
         if (!name.isEmpty()) {
-            return listers.get(resource.group(), resource.plural(), namespace, name).stream()
+            return listers.find(resource.group(), resource.plural(), namespace, name).stream()
                     .toList();
         }
         LabelSelector selector = LabelSelector.of(reference.path("selector"));

@@ -11,18 +11,10 @@ import io.jarnetes.apiserver.server.lookup.Listers;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.List;
-import java.util.Set;
 
 /** The two plugins that enforce policies, and the objects that they follow. */
 @Singleton
 public final class Policies {
-
-    /**
-     * Reviews are created while other requests are being decided; a policy that refused them would
-     * lock everybody out.
-     */
-    private static final Set<String> NEVER =
-            Set.of("authentication.k8s.io", "authorization.k8s.io");
 
     private final Catalog<Prepared<Validations>> validating =
             new Catalog<>(policy -> List.of(new Prepared<>(policy, Validations::new)));
@@ -82,7 +74,7 @@ public final class Policies {
     /** Whether any policy is in force that could apply to a request. */
     static boolean applyTo(
             AdmissionAttributes request, Catalog<?> policies, Catalog<Binding> bindings) {
-        if (RequestMatcher.isExempt(request) || NEVER.contains(request.group())) {
+        if (RequestMatcher.isExempt(request)) {
             return false;
         }
         if (!policies.awaitKnown() || !bindings.awaitKnown()) {

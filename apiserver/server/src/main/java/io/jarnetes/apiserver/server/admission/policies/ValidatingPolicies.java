@@ -18,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -28,6 +29,7 @@ final class ValidatingPolicies implements AdmissionPlugin {
 
     private static final String FAILURE = "validation.policy.admission.k8s.io/validation_failure";
     private static final int MAX_ANNOTATION_LENGTH = 10 * 1024;
+    private static final int MAX_AUDITED_FAILURES = 50;
 
     private final Catalog<Prepared<Validations>> policies;
     private final Catalog<Binding> bindings;
@@ -64,11 +66,15 @@ final class ValidatingPolicies implements AdmissionPlugin {
             return;
         }
         List<Denied> denied = new ArrayList<>();
+        ArrayNode audited = Trees.array();
         for (Prepared<Validations> policy : policies.all()) {
-            Round round = new Round(policy, attributes, denied);
+            Round round = new Round(policy, attributes, denied, audited);
             invocations.find(
                     policy.policy(), Policies.of(policy.policy(), bindings), attributes, round);
             round.annotate();
+        }
+        if (!audited.isEmpty()) {
+            attributes.annotations().accept(FAILURE, audited.toString());
         }
         if (!denied.isEmpty()) {
             throw denied.getFirst().refusal(attributes);
@@ -82,13 +88,19 @@ final class ValidatingPolicies implements AdmissionPlugin {
         private final Policy policy;
         private final AdmissionAttributes attributes;
         private final List<Denied> denied;
+        private final ArrayNode audited;
         private final Map<String, Set<String>> annotations = new LinkedHashMap<>();
 
-        Round(Prepared<Validations> prepared, AdmissionAttributes attributes, List<Denied> denied) {
+        Round(
+                Prepared<Validations> prepared,
+                AdmissionAttributes attributes,
+                List<Denied> denied,
+                ArrayNode audited) {
             this.prepared = prepared;
             this.policy = prepared.policy();
             this.attributes = attributes;
             this.denied = denied;
+            this.audited = audited;
         }
 
         void annotate() {
@@ -159,21 +171,22 @@ final class ValidatingPolicies implements AdmissionPlugin {
                                                     + binding.name()
                                                     + "': "
                                                     + complaint.message());
-                    case "Audit" ->
-                            attributes.annotations().accept(FAILURE, note(binding, complaint));
+                    case "Audit" -> audit(binding, complaint);
                     default -> {}
                 }
             }
         }
 
-        private String note(Binding binding, Complaint complaint) {
-            ObjectNode note = Trees.object();
+        private void audit(Binding binding, Complaint complaint) {
+            if (audited.size() == MAX_AUDITED_FAILURES) {
+                return;
+            }
+            ObjectNode note = audited.addObject();
             note.put("message", complaint.message());
             note.put("policy", policy.name());
             note.put("binding", binding.name());
             note.put("expressionIndex", complaint.index());
             binding.actions().forEach(note.putArray("validationActions")::add);
-            return Trees.array().add(note).toString();
         }
     }
 }

@@ -8,6 +8,7 @@ import io.jarnetes.apiserver.server.registry.AdmissionHook;
 import io.jarnetes.apiserver.server.registry.Registry;
 import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Store;
+import io.jarnetes.apiserver.server.registry.validation.InternalForm;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.text.GoQuote;
 import java.time.Clock;
@@ -150,6 +151,14 @@ public final class TokenRequestStore implements Store {
         if (!spec.has("boundObjectRef")) {
             spec.putNull("boundObjectRef");
         }
+        if (!spec.path("attestations").isEmpty() && !isWebhook(spec.path("boundObjectRef"))) {
+            throw invalid(
+                    "",
+                    FieldError.invalid(
+                            "spec.attestations",
+                            InternalForm.sorted(spec.get("attestations")),
+                            "attestations may only be specified with a webhook bound object reference"));
+        }
         if (seconds < MIN_SECONDS) {
             throw invalid(
                     "",
@@ -177,6 +186,11 @@ public final class TokenRequestStore implements Store {
         String kind = Trees.text(reference, "kind");
         String name = Trees.text(reference, "name");
         String namespace = context.namespace();
+        if (isWebhook(reference)) {
+            throw ApiException.badRequest(
+                    wrongType(apiVersion, kind).status().message()
+                            + " (feature gate APIServerWebhookAuthenticationToken is disabled)");
+        }
         if (apiVersion.contains("/")) {
             throw wrongType(apiVersion, kind);
         }
@@ -195,6 +209,12 @@ public final class TokenRequestStore implements Store {
                             null);
             default -> throw wrongType(apiVersion, kind);
         };
+    }
+
+    private static boolean isWebhook(JsonNode reference) {
+        return Trees.text(reference, "apiVersion").equals("admissionregistration.k8s.io/v1")
+                && Trees.text(reference, "kind")
+                        .matches("(Validating|Mutating)WebhookConfiguration");
     }
 
     private static ApiException wrongType(String apiVersion, String kind) {

@@ -73,8 +73,10 @@ public record AuthorizerFile(List<Entry> authorizers) {
                                 webhook, MatchConditions.compile(List.of(), "", new ArrayList<>()));
         List<Entry> entries = new ArrayList<>();
         for (String mode : modes) {
-            String name = mode.toLowerCase(Locale.ROOT);
-            entries.add(new Entry(mode, name, mode.equals("Webhook") ? asked : null));
+            entries.add(
+                    mode.equals("Webhook")
+                            ? new Entry(mode, "default", asked)
+                            : new Entry(mode, mode.toLowerCase(Locale.ROOT), null));
         }
         return new AuthorizerFile(entries);
     }

@@ -4,6 +4,7 @@ import io.jarnetes.apiserver.server.authentication.UserInfo;
 import io.jarnetes.apiserver.server.authorization.Attributes;
 import io.jarnetes.apiserver.server.authorization.Authorizer;
 import io.jarnetes.apiserver.server.authorization.Decision;
+import io.jarnetes.apiserver.server.authorization.NamedAuthorizer;
 import io.jarnetes.apiserver.server.authorization.PrivilegedGroups;
 import io.jarnetes.apiserver.server.authorization.Rules;
 import io.jarnetes.apiserver.server.authorization.UnionAuthorizer;
@@ -56,12 +57,14 @@ public final class OrderedAuthorizer implements Authorizer, AutoCloseable {
         for (AuthorizerFile.Entry each : now.authorizers()) {
             AuthorizerFile.Webhook webhook = each.webhook();
             if (webhook == null) {
-                parts.add(Objects.requireNonNull(lasting.get(each.type()), each.type()));
+                Authorizer authorizer =
+                        Objects.requireNonNull(lasting.get(each.type()), each.type());
+                parts.add(new NamedAuthorizer(each.name(), authorizer));
             } else {
                 WebhookAuthorizer authorizer =
                         new WebhookAuthorizer(each.name(), webhook, metrics, log);
                 webhooks.add(authorizer);
-                parts.add(authorizer);
+                parts.add(new NamedAuthorizer(each.name(), authorizer));
             }
         }
         return new Current(now, new UnionAuthorizer(parts), webhooks);

@@ -378,6 +378,7 @@ public final class Encoder {
                         ? listing.items().stream().map(StoredObject::tree).toList()
                         : List.of();
         ObjectNode table = printed(objects);
+        tables.finishList(definition, objects, table);
         table.set("metadata", head("", "", listing).get("metadata"));
         return rows == null ? Pieces.of(plain(table)) : withRows(GoJson.line(table), listing, rows);
     }

@@ -39,9 +39,15 @@ public final class PrinterTables implements TablePrinter {
     }
 
     @Override
+    public void finishList(
+            ResourceDefinition definition, List<ObjectNode> objects, ObjectNode table) {
+        Tables.finishList(definition.kind(), objects, table);
+    }
+
+    @Override
     public @Nullable Rows rows(ResourceDefinition definition) {
         String kind = definition.kind();
-        if (Tables.sorts(kind)) {
+        if (Tables.needsWholeList(kind)) {
             return null;
         }
         return new Rows() {

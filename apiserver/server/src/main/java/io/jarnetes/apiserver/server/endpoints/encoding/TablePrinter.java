@@ -25,6 +25,10 @@ public interface TablePrinter {
     ObjectNode table(
             ResourceDefinition definition, List<ObjectNode> objects, IncludeObject include);
 
+    /** Adds what only the Table of a list shows. */
+    default void finishList(
+            ResourceDefinition definition, List<ObjectNode> objects, ObjectNode table) {}
+
     /** Prints objects one by one, so that their rows can be kept. */
     interface Rows {
 

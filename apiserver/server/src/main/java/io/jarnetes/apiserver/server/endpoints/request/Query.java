@@ -195,8 +195,10 @@ public final class Query {
         if (has("propagationPolicy")) {
             options.put("propagationPolicy", text("propagationPolicy"));
         }
-        if (has("orphanDependents")) {
-            options.put("orphanDependents", flag("orphanDependents"));
+        for (String name : List.of("orphanDependents", DeleteOptionsReader.UNSAFE)) {
+            if (has(name)) {
+                options.put(name, flag(name));
+            }
         }
         values.getOrDefault("dryRun", List.of()).forEach(options.withArray("dryRun")::add);
         if (options.path("dryRun").isEmpty()) {

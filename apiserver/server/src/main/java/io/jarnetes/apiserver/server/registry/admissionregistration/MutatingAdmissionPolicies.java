@@ -25,6 +25,7 @@ public final class MutatingAdmissionPolicies implements Strategy {
     @Override
     public void validate(Field policy) {
         mutatingSpec(policy, true);
+        WebhookRules.reservedName(policy);
     }
 
     @Override

@@ -23,6 +23,16 @@ public final class MutatingAdmissionPolicyBindings implements Strategy {
 
     @Override
     public void validate(Field binding) {
+        validateSpec(binding);
+        WebhookRules.reservedName(binding);
+    }
+
+    @Override
+    public void validateUpdate(Field binding, ObjectNode old) {
+        validateSpec(binding);
+    }
+
+    private static void validateSpec(Field binding) {
         Field spec = binding.at("spec");
         PolicyRules.binding(spec);
         PolicyRules.changesOnly(spec.at("matchResources"));

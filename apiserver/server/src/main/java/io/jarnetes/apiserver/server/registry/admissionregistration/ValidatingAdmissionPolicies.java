@@ -43,6 +43,7 @@ public final class ValidatingAdmissionPolicies implements Strategy {
     @Override
     public void validate(Field policy) {
         validatingSpec(policy, true);
+        WebhookRules.reservedName(policy);
     }
 
     @Override

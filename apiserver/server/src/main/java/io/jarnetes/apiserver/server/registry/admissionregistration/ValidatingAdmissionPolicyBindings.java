@@ -25,6 +25,16 @@ public final class ValidatingAdmissionPolicyBindings implements Strategy {
 
     @Override
     public void validate(Field binding) {
+        validateSpec(binding);
+        WebhookRules.reservedName(binding);
+    }
+
+    @Override
+    public void validateUpdate(Field binding, ObjectNode old) {
+        validateSpec(binding);
+    }
+
+    private static void validateSpec(Field binding) {
         Field spec = binding.at("spec");
         PolicyRules.binding(spec);
         Field actions = spec.at("validationActions");
@@ -39,9 +49,6 @@ public final class ValidatingAdmissionPolicyBindings implements Strategy {
             actions.invalid(
                     "must not contain both Deny and Warn (repeating the same validation failure"
                             + " information in the API response and headers serves no purpose)");
-        }
-        if (seen.isEmpty()) {
-            actions.required("at least one validation action is required");
         }
     }
 

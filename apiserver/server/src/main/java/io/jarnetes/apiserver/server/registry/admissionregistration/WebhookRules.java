@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.registry.admissionregistration;
 
+import io.jarnetes.apiserver.server.admission.matching.RequestMatcher;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.SelectorRules;
@@ -26,12 +27,16 @@ public final class WebhookRules implements Strategy {
     private static final List<String> NO_EFFECTS = List.of("None", "NoneOnDryRun");
     private static final List<String> REVIEWS = List.of("v1", "v1beta1");
     private static final int MAX_SECONDS = 30;
+    private static final String STATIC = ".static.k8s.io";
+    private static final String RESERVED =
+            "names ending with \".static.k8s.io\" are reserved for static manifest-based configurations and cannot be managed via the API";
 
     WebhookRules() {}
 
     @Override
     public void validate(Field configuration) {
         hooks(configuration, true);
+        reservedName(configuration);
     }
 
     /** Checks a changed configuration; unchanged conditions aren't compiled again. */
@@ -261,14 +266,48 @@ public final class WebhookRules implements Strategy {
 
     @Override
     public List<String> warnings(ObjectNode configuration, @Nullable ObjectNode old) {
-        return nameWarnings(configuration);
+        List<String> warnings = new ArrayList<>(nameWarnings(configuration));
+        warnings.addAll(
+                Field.warnings(
+                        configuration,
+                        whole ->
+                                whole.at("webhooks")
+                                        .items()
+                                        .forEach(hook ->
+                                                hook.at("rules")
+                                                        .items()
+                                                        .forEach(WebhookRules::warnOfReviews))));
+        return warnings;
     }
 
-    /** For webhook configurations, admission policies and their bindings. */
+    private static void warnOfReviews(Field rule) {
+        List<String> groups = rule.at("apiGroups").texts();
+        List<String> resources = rule.at("resources").texts();
+        if (resources.contains(ANY)) {
+            return;
+        }
+        groups.stream()
+                .flatMap(group -> resources.stream().map(resource -> resource + "." + group))
+                .filter(RequestMatcher.REVIEWS::contains)
+                .distinct()
+                .forEach(name ->
+                        rule.warn(
+                                name
+                                        + " is excluded from admission webhooks; this rule will have no effect"));
+    }
+
+    /** For new webhook configurations, admission policies and their bindings. */
+    static void reservedName(Field object) {
+        Field name = object.at("metadata").at("name");
+        if (name.text().endsWith(STATIC)) {
+            name.invalid(RESERVED);
+        }
+    }
+
+    /** An object that is already stored with a reserved name can still be updated. */
     static List<String> nameWarnings(JsonNode object) {
-        return Trees.name(object).endsWith(".static.k8s.io")
-                ? List.of(
-                        "metadata.name: names ending with \".static.k8s.io\" are reserved for static manifest-based configurations and cannot be managed via the API")
+        return Trees.name(object).endsWith(STATIC)
+                ? List.of("metadata.name: " + RESERVED)
                 : List.of();
     }
 }

@@ -100,7 +100,7 @@ public final class CustomResourceDefinitions implements Strategy {
 
     @Override
     public List<String> warnings(ObjectNode definition, @Nullable ObjectNode old) {
-        return SchemaFormats.warnings(definition, old);
+        return SchemaWarnings.of(definition, old);
     }
 
     @Override

@@ -21,7 +21,12 @@ public final class ApiServices implements Strategy {
                     .names(NameRule.PATH_SEGMENT)
                     .anyFinalizer()
                     .conditionalUpdate()
-                    .statusKeeps("metadata")
+                    .statusKeeps(
+                            "metadata.labels",
+                            "metadata.annotations",
+                            "metadata.finalizers",
+                            "metadata.ownerReferences")
+                    .notOwned("status", "spec", "metadata")
                     .strategy(with -> new ApiServices(with.environment()::now));
 
     private static final int MAX_GROUP_PRIORITY = 20_000;

@@ -28,18 +28,8 @@ public final class StatefulSets implements Strategy {
                     .names(NameRule.LABEL)
                     .generation(Generation.SPEC)
                     .podSpec("spec.template.spec")
-                    .disabled("spec.updateStrategy.rollingUpdate.maxUnavailable")
                     .strategy(with -> new StatefulSets(new PodRules(with.allowPrivileged())));
 
-    private static final List<String> MUTABLE =
-            List.of(
-                    "replicas",
-                    "ordinals",
-                    "template",
-                    "updateStrategy",
-                    "revisionHistoryLimit",
-                    "persistentVolumeClaimRetentionPolicy",
-                    "minReadySeconds");
     private static final List<String> COUNTERS =
             List.of(
                     "replicas",
@@ -155,15 +145,16 @@ public final class StatefulSets implements Strategy {
     public void validateUpdate(Field set, ObjectNode old) {
         Field spec = set.at("spec");
         validateSpec(spec, false);
-        ObjectNode now = copy(spec.value()).remove(MUTABLE);
-        ObjectNode before = copy(old.path("spec")).remove(MUTABLE);
-        if (!Semantic.equal("apps.v1.StatefulSetSpec", now, before)) {
-            spec.forbidden(
-                    "updates to statefulset spec for fields other than 'replicas', 'ordinals',"
-                            + " 'template', 'updateStrategy', 'revisionHistoryLimit',"
-                            + " 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are"
-                            + " forbidden");
+        JsonNode before = old.path("spec");
+        if (!Semantic.equalIn("apps.v1.StatefulSetSpec", "selector", spec.value(), before)) {
+            SelectorRules.invalid(spec.at("selector"), Field.IMMUTABLE);
         }
+        String claims = "volumeClaimTemplates";
+        if (!Semantic.equalIn("apps.v1.StatefulSetSpec", claims, spec.value(), before)) {
+            spec.at(claims).invalidAs("PersistentVolumeClaim", Field.IMMUTABLE);
+        }
+        spec.at("serviceName").unchanged(before.path("serviceName"));
+        spec.at("podManagementPolicy").unchanged(before.path("podManagementPolicy"));
     }
 
     @Override

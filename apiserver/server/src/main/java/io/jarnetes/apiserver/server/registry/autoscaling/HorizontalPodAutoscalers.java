@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.registry.autoscaling;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.core.pods.PodParts;
 import io.jarnetes.apiserver.server.registry.declaration.Declaration;
+import io.jarnetes.apiserver.server.registry.generic.KindTraits.Generation;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.syntax.NameRules;
@@ -14,6 +15,7 @@ public final class HorizontalPodAutoscalers implements Strategy {
 
     public static final Declaration KIND =
             Declaration.of("autoscaling", "horizontalpodautoscalers")
+                    .generation(Generation.SPEC)
                     .strategy(_ -> new HorizontalPodAutoscalers());
 
     private static final int MAX_WINDOW_SECONDS = 3600;
@@ -32,14 +34,6 @@ public final class HorizontalPodAutoscalers implements Strategy {
         Field spec = autoscaler.at("spec");
         Field least = spec.at("minReplicas");
         Field most = spec.at("maxReplicas");
-        if (least.set() && least.number() < 1) {
-            least.invalid("must be greater than or equal to 1");
-        }
-        if (most.number() == 0) {
-            most.required("must be set and greater than 0");
-        } else if (most.number() < 0) {
-            most.invalid("must be greater than or equal to 1");
-        }
         if (least.set() && most.number() < least.number()) {
             most.invalidNumber("must be greater than or equal to `minReplicas`");
         }
@@ -218,6 +212,11 @@ public final class HorizontalPodAutoscalers implements Strategy {
 
     @Override
     public void validateStatusUpdate(Field autoscaler, ObjectNode old) {
+        autoscaler
+                .at("status")
+                .at("conditions")
+                .items()
+                .forEach(each -> each.at("observedGeneration").nonNegative());
         autoscaler.at("status").at("currentReplicas").nonNegative();
         autoscaler.at("status").at("desiredReplicas").nonNegative();
     }

@@ -23,6 +23,7 @@ public final class CronJobs implements Strategy {
                     .anyFinalizer()
                     .generation(Generation.SPEC)
                     .podSpec("spec.jobTemplate.spec.template.spec")
+                    .disabled("spec.jobTemplate.spec.scheduling")
                     .strategy(with -> new CronJobs(new PodRules(with.allowPrivileged())));
 
     private static final int MAX_NAME = 52;

@@ -77,7 +77,6 @@ final class JobRules {
      */
     void validateUpdate(Field spec, JsonNode oldJob) {
         JsonNode old = oldJob.path("spec");
-        validateSpec(spec);
         Field completions = spec.at("completions");
         Field parallelism = spec.at("parallelism");
         if (!isIndexed(spec)) {

@@ -29,10 +29,10 @@ public final class Jobs implements Strategy {
 
     public static final Declaration KIND =
             Declaration.of("batch", "jobs")
-                    .prefixInUpdates()
                     .generation(Generation.SPEC)
                     .dependents(Dependents.ORPHANED)
                     .podSpec("spec.template.spec")
+                    .disabled("spec.scheduling")
                     .selectors(FieldLabels.of().count("status.successful", "status.succeeded"))
                     .strategy(with -> new Jobs(new PodRules(with.allowPrivileged())));
 
@@ -82,23 +82,31 @@ public final class Jobs implements Strategy {
         if (!spec.at("manualSelector").flag() && selector.set()) {
             generatedSelector(job.at("metadata"), selector, labels);
         }
+        validateSpec(spec);
+        hostnames(job);
+    }
+
+    private void validateSpec(Field spec) {
+        Field selector = spec.at("selector");
         rules.validateSpec(spec);
         if (!selector.set()) {
             selector.required("");
         }
         SelectorRules.validate(selector);
         if (SelectorRules.isValid(selector.value())) {
-            SelectorRules.matchesTemplate(selector.value(), labels);
-        }
-        if (JobRules.isIndexed(spec)) {
-            hostnames(job.at("metadata").at("name"), spec.at("completions").number());
+            SelectorRules.matchesTemplate(
+                    selector.value(), spec.at("template").at("metadata").at("labels"));
         }
     }
 
     /** An indexed Job's pods are named after their indexes, the last of which is the longest. */
-    private static void hostnames(Field name, long completions) {
+    private static void hostnames(Field job) {
+        Field name = job.at("metadata").at("name");
+        long completions = job.at("spec").at("completions").number();
         String longest = name.text() + "-" + (completions - 1);
-        if (completions > 0 && !NameRules.dns1123Label(longest).isEmpty()) {
+        if (JobRules.isIndexed(job.at("spec"))
+                && completions > 0
+                && !NameRules.dns1123Label(longest).isEmpty()) {
             name.invalidText("will not able to create pod with invalid DNS label: " + longest);
         }
     }
@@ -124,8 +132,9 @@ public final class Jobs implements Strategy {
 
     @Override
     public void validateUpdate(Field job, ObjectNode old) {
-        validate(job);
+        validateSpec(job.at("spec"));
         rules.validateUpdate(job.at("spec"), old);
+        hostnames(job);
     }
 
     @Override

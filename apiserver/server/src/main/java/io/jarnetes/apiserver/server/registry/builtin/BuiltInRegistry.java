@@ -77,6 +77,10 @@ public final class BuiltInRegistry {
             // Stores of custom resources use the version of the request.
             return definition.gvk();
         }
+        if (definition.kind().equals("PodCertificateRequest")) {
+            // The beta has two fields more than v1, and they must not get lost.
+            return definition.stored();
+        }
         ResourceTable table = ResourceTable.known();
         return table.find(definition.stored())
                 .filter(ResourceDefinition::served)

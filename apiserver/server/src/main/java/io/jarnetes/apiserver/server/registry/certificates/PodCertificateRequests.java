@@ -27,9 +27,6 @@ public final class PodCertificateRequests implements Strategy {
                     .conditionalUpdate()
                     .selectors(FieldLabels.of("spec.signerName", "spec.podName", "spec.nodeName"))
                     .statusKeeps("metadata")
-                    // Upstream lets a write own the status or metadata that it can't change.
-                    .notOwned("")
-                    .notOwned("status", "spec")
                     .strategy(with -> new PodCertificateRequests(with.environment()));
 
     private static final String STATUS = "certificates.v1beta1.PodCertificateRequestStatus";
@@ -70,7 +67,8 @@ public final class PodCertificateRequests implements Strategy {
         RequestedKeys.validate(spec);
     }
 
-    private static void annotations(Field annotations) {
+    /** Checks the annotations that a Pod passes to its signer. */
+    public static void annotations(Field annotations) {
         for (String given : annotations.entries().keySet()) {
             String key = given.toLowerCase(Locale.ROOT);
             List<String> errors = NameRules.qualifiedName(key);

@@ -10,7 +10,7 @@ import java.util.function.Function;
  * The names of signers, such as {@code example.com/signer-name}. Permissions to approve and sign
  * are given for these names, or for their domain and a star.
  */
-final class SignerNames {
+public final class SignerNames {
 
     private static final int MAX_DOMAIN_BYTES = 253;
     private static final int MAX_BYTES = 571;
@@ -18,7 +18,7 @@ final class SignerNames {
     private SignerNames() {}
 
     /** Requires a well-formed name. */
-    static void validate(Field name) {
+    public static void validate(Field name) {
         if (name.empty()) {
             name.required("");
             return;

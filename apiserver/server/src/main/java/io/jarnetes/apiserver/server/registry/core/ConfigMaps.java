@@ -4,7 +4,6 @@ import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.declaration.Declaration;
 import io.jarnetes.apiserver.server.registry.validation.Field;
-import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
@@ -43,7 +42,6 @@ public final class ConfigMaps implements Strategy {
     @Override
     public void validateUpdate(Field map, ObjectNode old) {
         DataRules.immutable(map, old, List.of("data", "binaryData"));
-        MetaValidation.validateAgain(map);
         validate(map);
     }
 }

@@ -29,7 +29,7 @@ public final class Nodes implements Strategy {
                     .prefixInUpdates()
                     // Kubelets register their node together with its status, in one request.
                     .statusAtCreation()
-                    .disabled("spec.configSource", "status.config")
+                    .disabled("spec.configSource", "spec.podPreemptionPolicy", "status.config")
                     .selectors(FieldLabels.of().flag("spec.unschedulable"))
                     .strategy(_ -> new Nodes());
 
@@ -182,8 +182,8 @@ public final class Nodes implements Strategy {
         }
         String provider = old.path("spec").path("providerID").asString("");
         if (!provider.isEmpty() && !provider.equals(spec.at("providerID").text())) {
-            spec.at("providerID")
-                    .forbidden("node updates may not change providerID except from \"\" to valid");
+            Field id = spec.at("providerID");
+            id.invalid(null, id.empty() ? "field cannot be cleared once set" : Field.MODIFIED);
         }
         taints(node);
         if (!spec.at("externalID").text().equals(Trees.text(old, "spec", "externalID"))) {

@@ -20,7 +20,7 @@ public final class ReplicationControllers implements Strategy {
 
     public static final Declaration KIND =
             Declaration.of("", "replicationcontrollers")
-                    .prefix(NameRule.PATH_SEGMENT)
+                    .prefix(NameRule.PATH_PREFIX)
                     .generation(Generation.SPEC)
                     .dependents(Dependents.ORPHANED)
                     .podSpec("spec.template.spec")
@@ -42,9 +42,7 @@ public final class ReplicationControllers implements Strategy {
     @Override
     public void validate(Field object) {
         Field spec = object.at("spec");
-        spec.at("minReadySeconds").nonNegative();
         spec.at("selector").needed();
-        spec.at("replicas").nonNegative();
         Field template = spec.at("template");
         if (!template.set()) {
             template.required("");

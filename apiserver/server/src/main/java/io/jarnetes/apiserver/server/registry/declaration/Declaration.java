@@ -70,6 +70,7 @@ public record Declaration(
         private boolean createOnUpdate;
         private boolean conditionalUpdate;
         private boolean returnsDeleted;
+        private boolean lenientBeforeV1;
         private boolean statusAtCreation;
         private boolean refusesStoredErrors;
         private boolean disabledCountAsChanges;
@@ -124,6 +125,15 @@ public record Declaration(
         /** A delete returns the object instead of a Status. */
         public Builder returnsDeleted() {
             returnsDeleted = true;
+            return this;
+        }
+
+        /**
+         * In alpha and beta versions, a PUT needs no resourceVersion and a delete returns the
+         * object.
+         */
+        public Builder lenientBeforeV1() {
+            lenientBeforeV1 = true;
             return this;
         }
 
@@ -227,6 +237,7 @@ public record Declaration(
                             createOnUpdate,
                             !conditionalUpdate,
                             returnsDeleted,
+                            lenientBeforeV1,
                             statusAtCreation,
                             dependents,
                             !refusesStoredErrors,

@@ -30,7 +30,7 @@ public final class EndpointSlices implements Strategy {
 
     private static final int MAX_ENDPOINTS = 1000;
     private static final int MAX_PORTS = 20_000;
-    private static final int MAX_ADDRESSES = 100;
+
     private static final int MAX_HINTS = 8;
 
     private static final String MANAGED_BY = "endpointslice.kubernetes.io/managed-by";
@@ -64,10 +64,6 @@ public final class EndpointSlices implements Strategy {
 
     private static void endpoint(Field endpoint, String type) {
         Field addresses = endpoint.at("addresses");
-        if (addresses.empty()) {
-            addresses.required("must contain at least 1 address");
-        }
-        addresses.maxItems(MAX_ADDRESSES);
         for (Field address : addresses.items()) {
             switch (type) {
                 case "IPv4", "IPv6" -> ofFamily(address, addresses, type);

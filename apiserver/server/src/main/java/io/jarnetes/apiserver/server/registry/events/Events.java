@@ -97,6 +97,11 @@ public final class Events implements Strategy {
                 case "involvedObject", "related" ->
                         event.at(field).unchanged(old.path(field), "core.v1.ObjectReference");
                 case "source" -> event.at(field).unchanged(old.path(field), "core.v1.EventSource");
+                case "firstTimestamp", "lastTimestamp", "eventTime" -> {
+                    if (!Semantic.equalScalars(event.at(field).value(), old.path(field))) {
+                        event.at(field).invalid(Field.IMMUTABLE);
+                    }
+                }
                 default -> event.at(field).unchanged(old.path(field));
             }
         }

@@ -38,27 +38,9 @@ public final class PriorityLevelConfigurations implements Strategy {
         if (FlowRules.name(level).equals("exempt") != type.text().equals("Exempt")) {
             type.invalidText("must be 'Exempt' if and only if `name` is 'exempt'");
         }
-        Field limited = spec.at("limited");
-        Field exempt = spec.at("exempt");
         switch (type.text()) {
-            case "Exempt" -> {
-                if (limited.set()) {
-                    limited.forbidden("must be nil if the type is not Limited");
-                }
-                if (exempt.set()) {
-                    shares(exempt);
-                }
-            }
-            case "Limited" -> {
-                if (exempt.set()) {
-                    exempt.forbidden("must be nil if the type is Limited");
-                }
-                if (limited.set()) {
-                    limited(limited);
-                } else {
-                    limited.required("must not be empty when type is Limited");
-                }
-            }
+            case "Exempt" -> spec.at("exempt").whenSet(PriorityLevelConfigurations::shares);
+            case "Limited" -> spec.at("limited").whenSet(PriorityLevelConfigurations::limited);
             default -> type.nonEmptyOneOf(List.of("Exempt", "Limited"));
         }
         FlowDefaults.validate(
@@ -87,21 +69,9 @@ public final class PriorityLevelConfigurations implements Strategy {
     private static void limited(Field limited) {
         notNegative(limited.at("nominalConcurrencyShares"), "must be a non-negative integer");
         Field response = limited.at("limitResponse");
-        Field queuing = response.at("queuing");
-        switch (response.at("type").text()) {
-            case "Reject" -> {
-                if (queuing.set()) {
-                    queuing.forbidden("must be nil if limited.limitResponse.type is not Limited");
-                }
-            }
-            case "Queue" -> {
-                if (queuing.set()) {
-                    queues(queuing);
-                } else {
-                    queuing.required("must not be empty if limited.limitResponse.type is Limited");
-                }
-            }
-            default -> response.at("type").nonEmptyOneOf(List.of("Queue", "Reject"));
+        response.at("type").nonEmptyOneOf(List.of("Queue", "Reject"));
+        if (response.at("type").text().equals("Queue")) {
+            response.at("queuing").whenSet(PriorityLevelConfigurations::queues);
         }
         lendable(limited);
         notNegative(

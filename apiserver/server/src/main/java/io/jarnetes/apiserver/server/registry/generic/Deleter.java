@@ -84,7 +84,7 @@ final class Deleter {
         if (result.removed()) {
             strategy.released(result.object());
         }
-        return new Deletion(response(result.object(), gone, progress), gone);
+        return new Deletion(response(context, result.object(), gone, progress), gone);
     }
 
     private static UpdateStep.Decision dry(UpdateStep.Decision decision) {
@@ -245,8 +245,11 @@ final class Deleter {
                 : options.propagationPolicy() == Propagation.FOREGROUND;
     }
 
-    private ObjectNode response(ObjectNode object, boolean gone, Progress progress) {
-        if (info.traits().returnsDeleted() || (!gone && progress.marked)) {
+    private ObjectNode response(
+            RequestContext context, ObjectNode object, boolean gone, Progress progress) {
+        if (info.traits().returnsDeleted()
+                || info.traits().lenientTo(context)
+                || (!gone && progress.marked)) {
             return object;
         }
         return new ApiStatus(

@@ -6,7 +6,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Drops the fields of features that are off in Kubernetes 1.36, or that it has removed. An object
+ * Drops the fields of features that are off in Kubernetes 1.37, or that it has removed. An object
  * that already has such a field keeps it.
  */
 public final class DisabledFields {
@@ -60,11 +60,23 @@ public final class DisabledFields {
 
     /** The disabled fields of the PodSpec at this path. */
     public static List<String> inPodSpec(String spec) {
+        String container = spec + ".containers|initContainers|ephemeralContainers.*.";
+        String probe = container + "livenessProbe|readinessProbe|startupProbe.";
+        String volume = spec + ".volumes.*.";
+        String source = volume + "projected.sources.*.";
         return List.of(
                 spec + ".schedulingGroup",
-                spec + ".containers|initContainers|ephemeralContainers.*.lifecycle.stopSignal",
-                spec + ".volumes.*.projected.sources.*.clusterTrustBundle",
-                spec + ".volumes.*.projected.sources.*.podCertificate");
+                spec + ".evictionResponders",
+                volume + "emptyDir.mode",
+                container + "lifecycle.stopSignal",
+                container + "lifecycle.postStart|preStop.httpGet.protocol",
+                container + "volumeMounts.*.bindMountOptions",
+                probe + "httpGet.protocol",
+                probe + "grpc.mode",
+                volume + "secret|configMap|downwardAPI|projected.defaultUser",
+                volume + "secret|configMap|downwardAPI.items.*.user",
+                source + "secret|configMap|downwardAPI.items.*.user",
+                source + "serviceAccountToken|clusterTrustBundle|podCertificate.user");
     }
 
     public List<String> paths() {

@@ -286,6 +286,18 @@ public final class GenericStore implements Store {
     }
 
     @Override
+    public void deleteUnreadable(RequestContext context, String name) {
+        String key = key(context, name);
+        if (!guard(name, () -> storage.deleteUnreadable(key, context.dryRun()))) {
+            throw Preconditions.invalidObject(
+                    info,
+                    name,
+                    key,
+                    "unsafe deletion is not allowed because the object is decodable from storage");
+        }
+    }
+
+    @Override
     public Listing deleteCollection(
             RequestContext context,
             DeleteOptions options,

@@ -1,5 +1,7 @@
 package io.jarnetes.apiserver.server.registry.generic;
 
+import io.jarnetes.apiserver.schema.GroupVersionKind;
+import io.jarnetes.apiserver.server.registry.RequestContext;
 import java.util.List;
 
 /**
@@ -9,6 +11,7 @@ import java.util.List;
  * @param createOnUpdate whether a PUT of a missing object creates it
  * @param unconditionalUpdate whether a PUT needs no resourceVersion
  * @param returnsDeleted whether a delete returns the object instead of a Status
+ * @param lenientBeforeV1 whether those two hold anyway for requests in an alpha or beta version
  * @param statusAtCreation whether a new object keeps the status that the client sent
  * @param dependents upstream's {@code DefaultGarbageCollectionPolicy}
  * @param keepsStoredErrors whether an update may keep the errors that the stored object has; custom
@@ -20,6 +23,7 @@ public record KindTraits(
         boolean createOnUpdate,
         boolean unconditionalUpdate,
         boolean returnsDeleted,
+        boolean lenientBeforeV1,
         boolean statusAtCreation,
         Dependents dependents,
         boolean keepsStoredErrors,
@@ -53,11 +57,17 @@ public record KindTraits(
         BODY_AND_LABELS
     }
 
+    boolean lenientTo(RequestContext context) {
+        GroupVersionKind asked = context.kind();
+        return lenientBeforeV1 && asked != null && !asked.version().equals("v1");
+    }
+
     /** The traits of custom resources. */
     public static final KindTraits CUSTOM =
             new KindTraits(
                     MetadataRules.CUSTOM,
                     Generation.FIXED, // raised by their strategy
+                    false,
                     false,
                     false,
                     false,

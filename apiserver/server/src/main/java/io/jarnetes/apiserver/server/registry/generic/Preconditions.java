@@ -5,6 +5,7 @@ import io.jarnetes.apiserver.formats.errors.FieldErrors;
 import io.jarnetes.apiserver.json.tree.Meta;
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.server.registry.DeleteOptions;
+import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.text.GoStrconv;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
@@ -33,14 +34,16 @@ final class Preconditions {
     static void checkStored(
             ResourceInfo info, String name, String key, String what, String wanted, String found) {
         if (!wanted.isEmpty() && !wanted.equals(found)) {
-            throw ApiException.conflict(
-                    info.resource(),
-                    name,
-                    "StorageError: invalid object, Code: 4, Key: "
-                            + key
-                            + ", ResourceVersion: 0, AdditionalErrorMsg: "
-                            + failed(what, wanted, found));
+            throw invalidObject(info, name, key, failed(what, wanted, found));
         }
+    }
+
+    static ApiException invalidObject(ResourceInfo info, String name, String key, String why) {
+        return ApiException.conflict(
+                info.resource(),
+                name,
+                "StorageError: invalid object, Code: 4, Key: %s, ResourceVersion: 0, AdditionalErrorMsg: %s"
+                        .formatted(key, why));
     }
 
     private static String failed(String what, String wanted, String found) {
@@ -68,12 +71,13 @@ final class Preconditions {
     }
 
     /** Checks the new state against the stored one, and sets the resourceVersion. */
-    static void checkUpdate(ResourceInfo info, ObjectNode object, ObjectNode old) {
+    static void checkUpdate(
+            ResourceInfo info, RequestContext context, ObjectNode object, ObjectNode old) {
         String name = Meta.name(old);
         String version = Meta.resourceVersion(object);
         String current = Meta.resourceVersion(old);
         if (version.isEmpty() || version.equals("0")) {
-            if (!info.traits().unconditionalUpdate()) {
+            if (!info.traits().unconditionalUpdate() && !info.traits().lenientTo(context)) {
                 FieldErrors errors = new FieldErrors();
                 errors.invalid("metadata.resourceVersion", 0, "must be specified for an update");
                 // Upstream's error names the resource here, and the kind elsewhere.
@@ -114,8 +118,12 @@ final class Preconditions {
             return;
         }
         if (twoSteps) {
+            String why = failed(what, wanted, found);
+            // Upstream begins this message in lower case for a CRD.
             throw ApiException.conflict(
-                    info.resource(), Meta.name(object), failed(what, wanted, found));
+                    info.resource(),
+                    Meta.name(object),
+                    info.resource().group().isEmpty() ? why : "p" + why.substring(1));
         }
         String since = what.equals("UID") ? "deleted and then recreated" : "modified";
         String why =

@@ -11,6 +11,7 @@ import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.SentMetadata;
 import io.jarnetes.apiserver.server.registry.Strategy;
 import io.jarnetes.apiserver.server.registry.generic.KindTraits.Generation;
+import io.jarnetes.apiserver.server.registry.validation.DeclaredRules;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
 import io.jarnetes.kubemodel.Trees;
@@ -92,6 +93,7 @@ final class Preparation {
         validateFinalizers(whole);
         NewExpressions.limit(
                 environment.version().minCompatibility(), null, () -> strategy.validate(whole));
+        validateDeclared(whole, null);
         refuse(object, whole.errors());
         strategy.warnings(object, null).forEach(context.warnings());
     }
@@ -123,6 +125,12 @@ final class Preparation {
         strategy.validateUpdate(object, old);
     }
 
+    private void validateDeclared(Field object, @Nullable ObjectNode old) {
+        if (info.traits() != KindTraits.CUSTOM) {
+            DeclaredRules.validate(info.resource().toString(), object, old);
+        }
+    }
+
     private void validateFinalizers(Field object) {
         if (!info.traits().metadata().anyFinalizer()) {
             MetaValidation.validateFinalizers(object);
@@ -144,6 +152,7 @@ final class Preparation {
         FieldErrors errors = new FieldErrors();
         (info.traits().keepsStoredErrors() ? rules.onlyNewErrors() : rules)
                 .validate(Field.of(object, errors), old);
+        validateDeclared(Field.of(object, errors), old);
         errors.warnings().forEach(context.warnings());
         refuse(object, errors);
     }

@@ -10,7 +10,6 @@ import io.jarnetes.apiserver.server.registry.Store;
 import io.jarnetes.apiserver.server.registry.UpdateFunction;
 import io.jarnetes.apiserver.server.registry.Updated;
 import io.jarnetes.apiserver.server.registry.validation.Field;
-import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
 import io.jarnetes.apiserver.server.storage.StoredObject;
 import io.jarnetes.kubemodel.LabelSelector;
 import io.jarnetes.kubemodel.Trees;
@@ -174,7 +173,7 @@ public final class ScaleStore implements Store {
         }
         FieldErrors errors = new FieldErrors();
         Field whole = Field.of(scale, errors);
-        MetaValidation.validateAgain(whole);
+
         whole.at("spec").at("replicas").nonNegative();
         if (!errors.isEmpty()) {
             throw ApiException.invalid("autoscaling", "Scale", Meta.name(parent), errors.all());

@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.registry.generic;
 import io.jarnetes.apiserver.formats.errors.FieldError;
 import io.jarnetes.apiserver.formats.errors.FieldErrors;
 import io.jarnetes.apiserver.server.registry.validation.Field;
+import io.jarnetes.apiserver.server.registry.validation.PodAllowances;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -33,7 +34,9 @@ public interface UpdateRules {
                     stored.all().stream()
                             .filter(error -> !error.detail().endsWith(Field.BY_POLICY))
                             .toList();
-            FieldErrors.added(found.all(), excused).forEach(errors::add);
+            FieldErrors.added(found.all(), excused).stream()
+                    .filter(error -> !PodAllowances.excuse(error, old))
+                    .forEach(errors::add);
         };
     }
 }

@@ -175,7 +175,7 @@ final class Updater {
             String key = storage.key(Meta.namespace(old), Meta.name(old));
             Preconditions.checkUid(info, name, object, old, key);
         }
-        Preconditions.checkUpdate(info, object, old);
+        Preconditions.checkUpdate(info, context, object, old);
         preparation.noteWriter(context, object, old, subresource);
         admission.mutate(object, old);
         ManagedTimes.keepIfUnchanged(object, old);

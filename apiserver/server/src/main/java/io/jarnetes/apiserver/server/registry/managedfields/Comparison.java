@@ -59,7 +59,9 @@ final class Comparison {
                         || is == Shape.Kind.LEAF
                         || (before.isEmpty() && after.isEmpty());
         if (after.isMissingNode()) {
-            removed.insert(path);
+            if (!before.isMissingNode()) {
+                removed.insert(path);
+            }
         } else if (whole && !same(shape, before, after)) {
             written.insert(path);
         }

@@ -48,10 +48,13 @@ public final class SchemaFieldManager implements FieldManager {
         ObjectNode after = target.sent(ManagedEntry.without(object));
         // If nobody has tracked the object's fields so far, only an apply begins to.
         boolean tracked = old == null || !entries.isEmpty();
-        if (!tracked
-                || !TypedConfig.errorsInObject(target.shape(), after).isEmpty()
-                || !TypedConfig.errorsInObject(target.shape(), before).isEmpty()) {
+        if (!tracked) {
             ManagedEntry.write(object, List.of());
+            return;
+        }
+        if (!TypedConfig.errorsInObject(target.shape(), after).isEmpty()
+                || !TypedConfig.errorsInObject(target.shape(), before).isEmpty()) {
+            keepStored(object, old);
             return;
         }
         if (target.kind().equals(DAEMON_SET)) {
@@ -63,10 +66,14 @@ public final class SchemaFieldManager implements FieldManager {
                     object,
                     updated(target, current, target.changes(before, after, true), manager, at));
         } catch (ApiException e) {
-            // The object can't be read in a manager's version. As upstream, give up the tracking,
-            // not the write.
-            ManagedEntry.write(object, List.of());
+            // The object can't be read in a manager's version.
+            keepStored(object, old);
         }
+    }
+
+    /** As upstream, a write that can't be tracked succeeds, and leaves the owners as they were. */
+    private static void keepStored(ObjectNode object, @Nullable ObjectNode old) {
+        ManagedEntry.write(object, old == null ? List.of() : ManagedEntry.read(old));
     }
 
     private static List<ManagedEntry> updated(

@@ -80,6 +80,13 @@ public final class ServerSideApply {
                             last,
                             Stream.concat(entries.stream(), Stream.of(mine)).toList());
         }
+        if (last != null
+                && !config.has("metadata")
+                && ownsMetadata(last)
+                && entries.stream().noneMatch(ServerSideApply::ownsMetadata)) {
+            // Upstream removes the metadata with its last owned field, and then misses the name.
+            Meta.of(after).remove("name");
+        }
         Function<String, Comparison> changes = target.changes(before, after, false);
         if (!force) {
             ApplyConflicts.check(entries, changes, LastApplied.allowed(shape, live, manager));
@@ -127,6 +134,10 @@ public final class ServerSideApply {
      */
     public ObjectNode decode(ObjectNode applied) throws DecodeException {
         return codec.decode(applied, GroupVersionKind.of(applied)).object();
+    }
+
+    private static boolean ownsMetadata(ManagedEntry entry) {
+        return entry.fields().child("f:metadata") != null;
     }
 
     /** The object's entries, or one for all its fields if nobody has tracked them so far. */

@@ -52,7 +52,7 @@ public final class NetworkPolicies implements Strategy {
         if (port.value().isNumber()) {
             port.port();
             if (end.set() && end.number() < port.number()) {
-                end.invalid(port.value(), "must be greater than or equal to `port`");
+                end.invalid("must be greater than or equal to `port`");
             }
             end.whenSet(Field::port);
         } else {

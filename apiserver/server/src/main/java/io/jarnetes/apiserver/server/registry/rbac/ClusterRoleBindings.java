@@ -13,6 +13,7 @@ public final class ClusterRoleBindings implements Strategy {
     public static final Declaration KIND =
             Declaration.of("rbac.authorization.k8s.io", "clusterrolebindings")
                     .names(NameRule.PATH_SEGMENT)
+                    .prefixInUpdates()
                     .createOnUpdate()
                     .strategy(_ -> new ClusterRoleBindings());
 

@@ -12,6 +12,7 @@ public final class ClusterRoles implements Strategy {
     public static final Declaration KIND =
             Declaration.of("rbac.authorization.k8s.io", "clusterroles")
                     .names(NameRule.PATH_SEGMENT)
+                    .prefixInUpdates()
                     .createOnUpdate()
                     .strategy(_ -> new ClusterRoles());
 

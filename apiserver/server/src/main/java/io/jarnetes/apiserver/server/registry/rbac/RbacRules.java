@@ -1,12 +1,9 @@
 package io.jarnetes.apiserver.server.registry.rbac;
 
-import io.jarnetes.apiserver.json.tree.Semantic;
 import io.jarnetes.apiserver.server.registry.validation.Field;
-import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Roles and their bindings. */
 final class RbacRules {
@@ -16,9 +13,6 @@ final class RbacRules {
     private RbacRules() {}
 
     static void rule(Field rule, boolean namespaced) {
-        if (rule.at("verbs").empty()) {
-            rule.at("verbs").required("verbs must contain at least one value");
-        }
         Field urls = rule.at("nonResourceURLs");
         if (!urls.empty()) {
             if (namespaced) {
@@ -68,13 +62,6 @@ final class RbacRules {
     }
 
     static void sameRole(Field binding, JsonNode old) {
-        JsonNode role = binding.at("roleRef").value();
-        if (!Semantic.equalIn("roleRef", binding.value(), old)) {
-            ObjectNode shown = Trees.object();
-            shown.put("APIGroup", role.path("apiGroup").asString(""));
-            shown.put("Kind", role.path("kind").asString(""));
-            shown.put("Name", role.path("name").asString(""));
-            binding.at("roleRef").invalid(shown, "cannot change roleRef");
-        }
+        binding.at("roleRef").unchanged(old.path("roleRef"), "rbac.v1.RoleRef");
     }
 }

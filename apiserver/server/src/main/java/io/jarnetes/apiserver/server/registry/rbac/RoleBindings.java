@@ -13,6 +13,7 @@ public final class RoleBindings implements Strategy {
     public static final Declaration KIND =
             Declaration.of("rbac.authorization.k8s.io", "rolebindings")
                     .names(NameRule.PATH_SEGMENT)
+                    .prefixInUpdates()
                     .createOnUpdate()
                     .strategy(_ -> new RoleBindings());
 

@@ -11,6 +11,7 @@ public final class Roles implements Strategy {
     public static final Declaration KIND =
             Declaration.of("rbac.authorization.k8s.io", "roles")
                     .names(NameRule.PATH_SEGMENT)
+                    .prefixInUpdates()
                     .createOnUpdate()
                     .strategy(_ -> new Roles());
 

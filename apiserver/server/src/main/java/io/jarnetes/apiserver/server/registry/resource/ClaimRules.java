@@ -79,7 +79,7 @@ final class ClaimRules {
         request.at("tolerations").items().forEach(ClaimRules::toleration);
     }
 
-    private static void toleration(Field toleration) {
+    static void toleration(Field toleration) {
         toleration.at("key").unlessEmpty(NameRules::qualifiedName);
         Field operator = toleration.at("operator");
         Field value = toleration.at("value");

@@ -13,9 +13,7 @@ import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -26,9 +24,6 @@ final class ClaimStatusRules {
     private static final int MAX_CONSUMERS = 256;
     private static final int MAX_CONDITIONS = 8;
     private static final int MAX_ADDRESSES = 16;
-    private static final int MAX_INTERFACE_BYTES = 256;
-    private static final int MAX_HARDWARE_ADDRESS_BYTES = 128;
-    private static final Pattern UID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
     private ClaimStatusRules() {}
 
@@ -92,6 +87,7 @@ final class ClaimStatusRules {
                     ClaimRules.reference(result.at("request"), requests);
                     device(result);
                     DeviceParts.bindingConditions(result);
+                    result.at("tolerations").items().forEach(ClaimRules::toleration);
                 });
         // Both the class and the claim contribute.
         list(
@@ -109,26 +105,9 @@ final class ClaimStatusRules {
         VolumeDrivers.csiName(device.at("driver"));
         DeviceParts.pool(device.at("pool"));
         device.at("device").follows(NameRules::dns1123Label);
-        device.at("shareID").ifSet(ClaimStatusRules::uid);
-    }
-
-    private static List<String> uid(String text) {
-        if (UID.matcher(text).matches()) {
-            return List.of();
-        }
-        // A UUID can also be written without dashes, in braces, or as a URN.
-        if (!List.of(32, 36, 38, 45).contains(text.length())) {
-            return List.of("error validating uid: invalid UUID length: " + text.length());
-        }
-        String lower = text.toLowerCase(Locale.ROOT);
-        return List.of(
-                UID.matcher(lower).find() || lower.matches("[0-9a-f]{32}")
-                        ? "uid must be in RFC 4122 normalized form, `xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx` with lowercase hexadecimal characters"
-                        : "error validating uid: invalid UUID format");
     }
 
     private static void reports(Field reports, Set<JsonNode> allocated) {
-        Set<JsonNode> seen = new HashSet<>();
         for (Field report : reports.items()) {
             device(report);
             JsonNode id = id(report.value());
@@ -141,16 +120,11 @@ final class ClaimStatusRules {
                 DeviceParts.data(report.at("data"));
             }
             Field network = report.at("networkData");
-            network.at("interfaceName").maxBytes(MAX_INTERFACE_BYTES);
-            network.at("hardwareAddress").maxBytes(MAX_HARDWARE_ADDRESS_BYTES);
             set(
                     network.at("ips"),
                     MAX_ADDRESSES,
                     "",
                     ip -> ip.follows(AddressRules::interfaceAddress));
-            if (!seen.add(id)) {
-                report.duplicate(id);
-            }
         }
     }
 }

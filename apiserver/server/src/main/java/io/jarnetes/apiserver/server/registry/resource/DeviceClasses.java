@@ -4,7 +4,6 @@ import static io.jarnetes.apiserver.server.registry.resource.DeviceParts.MAX_ITE
 import static io.jarnetes.apiserver.server.registry.resource.DeviceParts.list;
 
 import io.jarnetes.apiserver.server.registry.Strategy;
-import io.jarnetes.apiserver.server.registry.core.pods.PodParts;
 import io.jarnetes.apiserver.server.registry.declaration.Declaration;
 import io.jarnetes.apiserver.server.registry.generic.KindTraits.Generation;
 import io.jarnetes.apiserver.server.registry.validation.Field;
@@ -15,7 +14,7 @@ public final class DeviceClasses implements Strategy {
 
     public static final Declaration KIND =
             Declaration.of("resource.k8s.io", "deviceclasses")
-                    .prefix(NameRule.PATH_SEGMENT)
+                    .prefix(NameRule.PATH_PREFIX)
                     .generation(Generation.SPEC)
                     .returnsDeleted()
                     .strategy(_ -> new DeviceClasses());
@@ -27,9 +26,5 @@ public final class DeviceClasses implements Strategy {
         Field spec = object.at("spec");
         list(spec.at("selectors"), MAX_ITEMS, DeviceSelectors::validate);
         list(spec.at("config"), MAX_ITEMS, DeviceParts::config);
-        Field resource = spec.at("extendedResourceName");
-        if (resource.set() && !PodParts.isExtended(resource.text())) {
-            resource.invalid("must be a valid extended resource name");
-        }
     }
 }

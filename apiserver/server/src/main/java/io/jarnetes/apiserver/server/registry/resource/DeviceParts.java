@@ -1,14 +1,13 @@
 package io.jarnetes.apiserver.server.registry.resource;
 
 import io.jarnetes.apiserver.server.registry.core.volumes.VolumeDrivers;
+import io.jarnetes.apiserver.server.registry.validation.DeclaredFormats;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
-import tools.jackson.databind.node.JsonNodeFactory;
 
 /** The lists and names that classes, slices and claims have in common. */
 final class DeviceParts {
@@ -18,10 +17,9 @@ final class DeviceParts {
 
     static final List<String> EFFECTS = List.of("NoExecute", "NoSchedule", "None");
     private static final int MAX_POOL_BYTES = 253;
-    private static final int MAX_ID_BYTES = 32;
+
     private static final int MAX_DATA_BYTES = 10 * 1024;
     private static final int MAX_BINDING_CONDITIONS = 4;
-    private static final Pattern ID = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
 
     private DeviceParts() {}
 
@@ -49,7 +47,7 @@ final class DeviceParts {
 
     /** A part of a text, or the key of a map, whose errors name the path of the whole. */
     static Field part(Field whole, String text) {
-        return whole.holding(JsonNodeFactory.instance.stringNode(text));
+        return whole.holding(text);
     }
 
     static void pool(Field name) {
@@ -66,7 +64,7 @@ final class DeviceParts {
     static void qualifiedName(Field name) {
         String[] parts = name.text().split("/", -1);
         if (parts.length == 1) {
-            id(name);
+            DeclaredFormats.identifier(name);
         } else if (parts.length == 2) {
             Field domain = part(name, parts[0]);
             Field id = part(name, parts[1]);
@@ -78,21 +76,8 @@ final class DeviceParts {
             if (id.empty()) {
                 id.invalid("the name must not be empty");
             } else {
-                id(id);
+                DeclaredFormats.identifier(id);
             }
-        }
-    }
-
-    private static void id(Field id) {
-        id.maxBytes(MAX_ID_BYTES);
-        if (!ID.matcher(id.text()).matches()) {
-            id.invalid(
-                    NameRules.regex(
-                            "a valid C identifier must start with alphabetic character or '_', followed by a string of alphanumeric characters or '_'",
-                            ID.pattern(),
-                            "my_name",
-                            "MY_NAME",
-                            "MyName"));
         }
     }
 

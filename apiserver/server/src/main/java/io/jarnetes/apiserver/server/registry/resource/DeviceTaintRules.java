@@ -19,7 +19,8 @@ public final class DeviceTaintRules implements Strategy {
     public static final Declaration KIND =
             Declaration.of("resource.k8s.io", "devicetaintrules")
                     .generation(Generation.SPEC)
-                    .returnsDeleted()
+                    .conditionalUpdate()
+                    .lenientBeforeV1()
                     .statusKeeps("metadata")
                     .strategy(with -> new DeviceTaintRules(with.environment()::now));
 

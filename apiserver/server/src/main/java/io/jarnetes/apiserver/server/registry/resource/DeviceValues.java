@@ -4,19 +4,23 @@ import static io.jarnetes.apiserver.server.registry.resource.DeviceParts.MAX_ITE
 import static io.jarnetes.apiserver.server.registry.resource.DeviceParts.list;
 import static io.jarnetes.apiserver.server.registry.resource.DeviceParts.part;
 
+import io.jarnetes.apiserver.json.tree.Semantic;
 import io.jarnetes.apiserver.server.registry.validation.Field;
 import io.jarnetes.kubemodel.Quantity;
+import io.jarnetes.kubemodel.Trees;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /** The attributes and capacities of a device. */
 final class DeviceValues {
 
     private static final int MAX_VALUE_BYTES = 64;
     private static final int MAX_OPTIONS = 10;
+
     private static final String NUMBER = "(?:0|[1-9][0-9]*+)";
 
     /** A part of a pre-release; one that is a number has no leading zeros. */
@@ -29,7 +33,10 @@ final class DeviceValues {
 
     private DeviceValues() {}
 
-    static void validate(Field device) {
+    /**
+     * @param stored the devices before an update, whose unchanged capacities aren't checked again
+     */
+    static void validate(Field device, JsonNode stored) {
         Field attributes = device.at("attributes");
         Field capacities = device.at("capacity");
         int count = attributes.size() + capacities.size();
@@ -44,6 +51,13 @@ final class DeviceValues {
                     DeviceParts.qualifiedName(part(attributes, name));
                     attribute(value);
                 });
+        if (stored.valueStream()
+                .anyMatch(old ->
+                        Trees.text(old, "name").equals(device.at("name").text())
+                                && Semantic.equalIn(
+                                        "resource.v1.Device", "capacity", device.value(), old))) {
+            return;
+        }
         capacities
                 .entries()
                 .forEach((name, capacity) -> {
@@ -64,12 +78,6 @@ final class DeviceValues {
             version.invalid("must be a string compatible with semver.org spec 2.0.0");
         }
         version.maxBytes(MAX_VALUE_BYTES);
-        String one = "exactly one value must be specified";
-        if (attribute.empty()) {
-            part(attribute, "").invalid(one);
-        } else if (attribute.size() > 1) {
-            attribute.invalidAs("DeviceAttribute", one);
-        }
     }
 
     private static Quantity amount(Field field) {
@@ -126,31 +134,51 @@ final class DeviceValues {
         Quantity least = amount(range.at("min"));
         atMost(range.at("min"), least, capacity, "min is larger than capacity value");
         if (usual.compareTo(least) < 0) {
-            part(range.at("min"), usual.toString()).invalid("default is less than min: " + least);
+            part(range.at("default"), usual.toString())
+                    .invalid("default is less than min: " + least);
         }
         Field max = range.at("max");
         if (max.set()) {
             atMost(max, least, amount(max), "min is larger than max");
             atMost(max, amount(max), capacity, "max is larger than capacity value");
-            atMost(max, usual, amount(max), "default is more than max");
+            atMost(range.at("default"), usual, amount(max), "default is more than max");
         }
         Field step = range.at("step");
         if (!step.set()) {
+            return;
+        }
+        if (amount(step).compareTo(Quantity.ZERO) <= 0) {
+            step.invalid("must be greater than zero");
             return;
         }
         Quantity next = least.plus(amount(step));
         if (next.compareTo(capacity) > 0) {
             step.invalid("one step " + next + " is larger than capacity value: " + capacity);
         }
-        onStep(step, least, usual);
-        if (max.set()) {
-            onStep(step, least, amount(max));
+        boolean countable = true;
+        for (Field each :
+                List.of(part(range.at("default"), usual.toString()), range.at("min"), max, step)) {
+            countable &= fitsLong(each);
+        }
+        if (countable) {
+            onStep(step, least, usual);
+            max.whenSet(_ -> onStep(step, least, amount(max)));
         }
     }
 
+    private static boolean fitsLong(Field field) {
+        if (amount(field).compareTo(Quantity.ZERO) < 0) {
+            field.invalid(Field.NEGATIVE);
+        } else if (amount(field).compareTo(Quantity.of(Long.MAX_VALUE)) > 0) {
+            field.invalid("must not be larger than " + Long.MAX_VALUE);
+        } else {
+            return true;
+        }
+        return false;
+    }
+
     private static void onStep(Field step, Quantity least, Quantity value) {
-        long size = amount(step).longValue();
-        if (size == 0 || (value.longValue() - least.longValue()) % size != 0) {
+        if ((value.longValue() - least.longValue()) % amount(step).longValue() != 0) {
             part(step, value.toString())
                     .invalid(
                             "value is not a multiple of a given step (%s) from (%s)"

@@ -13,6 +13,9 @@ public final class ResourceClaimTemplates implements Strategy {
             Declaration.of("resource.k8s.io", "resourceclaimtemplates")
                     .prefixInUpdates()
                     .returnsDeleted()
+                    .disabled(
+                            "spec.spec.devices.requests.*.exactly.derivedAttributes",
+                            "spec.spec.devices.requests.*.firstAvailable.*.derivedAttributes")
                     .guard(AdminAccess::new)
                     .strategy(_ -> new ResourceClaimTemplates());
 

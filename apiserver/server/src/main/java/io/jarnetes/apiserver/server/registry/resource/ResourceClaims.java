@@ -13,6 +13,10 @@ public final class ResourceClaims implements Strategy {
             Declaration.of("resource.k8s.io", "resourceclaims")
                     .prefixInUpdates()
                     .returnsDeleted()
+                    .disabled(
+                            "spec.devices.requests.*.exactly.derivedAttributes",
+                            "spec.devices.requests.*.firstAvailable.*.derivedAttributes",
+                            "status.allocation.devices.results.*.skipNodeOperations")
                     .statusKeeps("metadata")
                     .guard(AdminAccess::new)
                     .strategy(_ -> new ResourceClaims());

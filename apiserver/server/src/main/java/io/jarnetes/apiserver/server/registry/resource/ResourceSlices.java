@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** ResourceSlices, in which drivers publish devices and the nodes that reach them. */
@@ -31,9 +32,12 @@ public final class ResourceSlices implements Strategy {
                     .returnsDeleted()
                     .disabled(
                             "spec.devices.*.attributes.*.bools|ints|strings|versions",
-                            "spec.devices.*.nodeAllocatableResourceMappings")
+                            "spec.devices.*.nodeAllocatableResources",
+                            "spec.devices.*.consumesCounters.*.compatibilityGroups",
+                            "spec.partitionTypeAttribute",
+                            "spec.skipNodeOperations")
                     .disabledCountAsChanges()
-                    .selectors(FieldLabels.of("spec.driver", "spec.nodeName"))
+                    .selectors(FieldLabels.of("spec.driver", "spec.nodeName", "spec.pool.name"))
                     .strategy(_ -> new ResourceSlices());
 
     private static final int MAX_DEVICES = 128;
@@ -48,12 +52,16 @@ public final class ResourceSlices implements Strategy {
 
     @Override
     public void validate(Field slice) {
-        validateUpdate(slice, (ObjectNode) slice.value());
+        validate(slice, slice.value(), Trees.array());
     }
 
     /** A node may write the slices that name it, so a slice can't move to another one. */
     @Override
     public void validateUpdate(Field slice, ObjectNode old) {
+        validate(slice, old, old.at("/spec/devices"));
+    }
+
+    private static void validate(Field slice, JsonNode old, JsonNode storedDevices) {
         Field spec = slice.at("spec");
         VolumeDrivers.csiName(spec.at("driver"));
         pool(spec.at("pool"));
@@ -75,8 +83,8 @@ public final class ResourceSlices implements Strategy {
                 devices,
                 complex ? MAX_COMPLEX_DEVICES : MAX_DEVICES,
                 "name",
-                each -> device(each, spec.at("perDeviceNodeSelection").flag()));
-        counters(spec.at("sharedCounters"), MAX_COUNTER_SETS, "name");
+                each -> device(each, storedDevices, spec.at("perDeviceNodeSelection").flag()));
+        counters(spec.at("sharedCounters"), MAX_COUNTER_SETS);
     }
 
     private static void pool(Field pool) {
@@ -130,11 +138,11 @@ public final class ResourceSlices implements Strategy {
         }
     }
 
-    private static void device(Field device, boolean selectsNodes) {
+    private static void device(Field device, JsonNode stored, boolean selectsNodes) {
         device.at("name").follows(NameRules::dns1123Label);
-        DeviceValues.validate(device);
+        DeviceValues.validate(device, stored);
         list(device.at("taints"), MAX_TAINTS, ResourceSlices::taint);
-        counters(device.at("consumesCounters"), MAX_CONSUMED_SETS, "counterSet");
+        counters(device.at("consumesCounters"), MAX_CONSUMED_SETS);
         if (selectsNodes) {
             oneWay(
                     device,
@@ -156,21 +164,8 @@ public final class ResourceSlices implements Strategy {
         taint.at("effect").nonEmptyOneOf(DeviceParts.EFFECTS);
     }
 
-    private static void counters(Field sets, int max, String key) {
-        set(
-                sets,
-                max,
-                key,
-                each -> {
-                    each.at(key).needed(NameRules::dns1123Label);
-                    Field counters = each.at("counters");
-                    counters.needed();
-                    if (counters.maxItems(MAX_ITEMS)) {
-                        for (String name : counters.value().propertyNames()) {
-                            part(counters, name).follows(NameRules::dns1123Label);
-                        }
-                    }
-                });
+    private static void counters(Field sets, int max) {
+        list(sets, max, each -> each.at("counters").maxItems(MAX_ITEMS));
     }
 
     @Override

@@ -20,7 +20,6 @@ public final class CsiDrivers implements Strategy {
                     .generation(Generation.RAISED)
                     .conditionalUpdate()
                     .returnsDeleted()
-                    .disabled("spec.preventPodSchedulingIfMissing")
                     .strategy(_ -> new CsiDrivers());
 
     private static final long MIN_TOKEN_SECONDS = 600;

@@ -18,6 +18,8 @@ public final class CsiNodes implements Strategy {
                     .prefixInUpdates()
                     .conditionalUpdate()
                     .returnsDeleted()
+                    .disabled("status.storageHealth")
+                    .statusKeeps("metadata")
                     .strategy(_ -> new CsiNodes());
 
     private static final int MAX_NODE_ID = 256;

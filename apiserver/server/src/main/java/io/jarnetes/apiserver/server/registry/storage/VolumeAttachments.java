@@ -69,10 +69,7 @@ public final class VolumeAttachments implements Strategy {
             metadata.tooLong(MAX_METADATA_BYTES);
         }
         for (Field error : List.of(status.at("attachError"), status.at("detachError"))) {
-            if (error.at("message").bytes() > MAX_ERROR_BYTES) {
-                // Upstream's error names the other limit.
-                error.at("message").tooLong(MAX_METADATA_BYTES);
-            }
+            error.at("message").maxBytes(MAX_ERROR_BYTES);
             error.at("errorCode").between(0, Integer.MAX_VALUE);
         }
     }

@@ -46,8 +46,7 @@ public final class StorageVersionMigrations implements Strategy {
         validate(migration);
         migration
                 .at("spec")
-                .unchanged(
-                        old.path("spec"), "storagemigration.v1beta1.StorageVersionMigrationSpec");
+                .unchanged(old.path("spec"), "storagemigration.v1.StorageVersionMigrationSpec");
     }
 
     @Override

@@ -18,9 +18,13 @@ public final class ConditionRules {
     public static void validate(Field conditions) {
         Set<String> types = new HashSet<>();
         for (Field condition : conditions.items()) {
-            condition.at("type").unique(types);
-            condition.at("type").follows(NameRules::qualifiedName);
-            condition.at("status").alwaysOneOf(List.of("False", "True", "Unknown"));
+            Field type = condition.at("type");
+            type.called(condition.path()).unique(types);
+            if (type.empty()) {
+                type.required("is required");
+            }
+            type.unlessEmpty(NameRules::qualifiedName);
+            condition.at("status").nonEmptyOneOf(List.of("False", "True", "Unknown"));
             if (condition.at("observedGeneration").number() < 0) {
                 condition.at("observedGeneration").invalid("must be greater than or equal to zero");
             }

@@ -30,6 +30,7 @@ public final class Field {
 
     public static final String NEGATIVE = "must be greater than or equal to 0";
     public static final String IMMUTABLE = "field is immutable";
+    public static final String MODIFIED = "field cannot be modified once set";
     public static final String BY_POLICY = "disallowed by cluster policy";
 
     private final JsonNode value;
@@ -100,6 +101,11 @@ public final class Field {
     /** Another value, whose errors name this path. */
     public Field holding(JsonNode otherValue) {
         return new Field(otherValue, buildPath, errors);
+    }
+
+    /** A part of a text, or the key of a map, whose errors name this path. */
+    public Field holding(String text) {
+        return holding(StringNode.valueOf(text));
     }
 
     /** The items of a list, each with its path, in a list that the caller may change. */

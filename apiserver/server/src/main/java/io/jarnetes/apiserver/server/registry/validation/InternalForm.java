@@ -2,7 +2,6 @@ package io.jarnetes.apiserver.server.registry.validation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.jarnetes.apiserver.json.tree.Meta;
 import io.jarnetes.base.UnifiedDiff;
 import io.jarnetes.kubemodel.GoJson;
 import io.jarnetes.kubemodel.Trees;
@@ -28,10 +27,6 @@ import tools.jackson.databind.node.ObjectNode;
 public final class InternalForm {
 
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
-
-    /** Fields that the API has in a pod's spec, and the internal type in its security context. */
-    private static final List<String> HOST_FIELDS =
-            List.of("hostNetwork", "hostPID", "hostIPC", "shareProcessNamespace", "hostUsers");
 
     private static final Map<String, List<Column>> TYPES = read();
 
@@ -60,11 +55,10 @@ public final class InternalForm {
     }
 
     private static void fill(String type, JsonNode value, ObjectNode shown) {
-        JsonNode source = type.equals("PodSpec") ? withHost(value) : value;
         for (Column column : Objects.requireNonNull(TYPES.get(type), type)) {
-            JsonNode field = source.path(column.field);
+            JsonNode field = value.path(column.field);
             switch (column.kind) {
-                case "<" -> fill(column.type, source, shown);
+                case "<" -> fill(column.type, value, shown);
                 case "m" ->
                         withoutEmpty(field)
                                 .properties()
@@ -72,18 +66,6 @@ public final class InternalForm {
                 default -> shown.set(column.name, value(column, field));
             }
         }
-    }
-
-    private static JsonNode withHost(JsonNode spec) {
-        if (!(spec instanceof ObjectNode object)) {
-            return spec;
-        }
-        ObjectNode copy = object.deepCopy();
-        ObjectNode context = Trees.child(copy, "securityContext");
-        HOST_FIELDS.stream()
-                .filter(object::has)
-                .forEach(each -> Meta.copyField(object, context, each));
-        return copy;
     }
 
     private static JsonNode value(Column column, JsonNode field) {

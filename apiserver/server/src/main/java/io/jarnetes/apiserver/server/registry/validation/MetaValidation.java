@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The rules of ObjectMeta ({@code k8s.io/apimachinery/pkg/api/validation}). */
@@ -60,7 +59,7 @@ public final class MetaValidation {
      */
     public static void validateUpdate(Field object, ObjectNode old) {
         Field metadata = object.at("metadata");
-        prefix(object, NameRule.PATH_SEGMENT);
+        prefix(object, NameRule.PATH_PREFIX);
         common(metadata);
         wellFormed(metadata.at("finalizers"));
         validateChange(metadata, old);
@@ -148,9 +147,7 @@ public final class MetaValidation {
 
     private static void ownerReferences(Field references) {
         String controller = "";
-        for (JsonNode each : references.value()) {
-            // Upstream's paths have no index here.
-            Field reference = references.holding(each);
+        for (Field reference : references.items()) {
             ownerReference(reference);
             if (reference.at("controller").flag()) {
                 String name = reference.at("kind").text() + "/" + reference.at("name").text();
@@ -166,14 +163,12 @@ public final class MetaValidation {
 
     private static void ownerReference(Field reference) {
         String apiVersion = reference.at("apiVersion").text();
-        if (apiVersion.isEmpty()
-                || apiVersion.endsWith("/")
-                || apiVersion.indexOf('/') != apiVersion.lastIndexOf('/')) {
-            reference.at("apiVersion").invalidText("version must not be empty");
+        if (apiVersion.endsWith("/") || apiVersion.indexOf('/') != apiVersion.lastIndexOf('/')) {
+            reference.at("apiVersion").invalid("must be <group>/<version> or <version>");
         }
-        for (String name : List.of("kind", "name", "uid")) {
+        for (String name : List.of("apiVersion", "kind", "name", "uid")) {
             if (reference.at(name).empty()) {
-                reference.at(name).invalidText("must not be empty");
+                reference.at(name).required("must not be empty");
             }
         }
         if ((apiVersion.equals("v1") || apiVersion.equals("/v1"))

@@ -29,6 +29,13 @@ public enum NameRule {
             return NameRules.pathSegment(name, false);
         }
     },
+    /** The start of a path segment, which can be a dot or two. */
+    PATH_PREFIX {
+        @Override
+        List<String> check(String name) {
+            return NameRules.pathSegment(name, true);
+        }
+    },
     CONFIG_KEY {
         @Override
         List<String> check(String name) {
@@ -72,6 +79,7 @@ public enum NameRule {
         boolean dashed =
                 prefix
                         && this != PATH_SEGMENT
+                        && this != PATH_PREFIX
                         && this != CONFIG_KEY
                         && name.length() > 1
                         && name.endsWith("-");

@@ -1,5 +1,6 @@
 package io.jarnetes.apiserver.server.storage.codec;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Suppliers;
@@ -39,8 +40,15 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class StoredValues {
 
+    /** A colon ends the key's name, except within a time, after which k3s names its keys. */
     private static final Pattern ENCRYPTED =
-            Pattern.compile("k8s:enc:([a-z]+):(v[0-9]+):([^:]*):.*", Pattern.DOTALL);
+            Pattern.compile(
+                    "k8s:enc:([a-z]+):(v[0-9]+):([^:]*(?:(?<=T\\d\\d):\\d\\d:\\d\\d(?:Z|[+-]\\d\\d:\\d\\d))?):.*",
+                    Pattern.DOTALL);
+
+    /** gzip, zip or tar. OpenShift saves its keys in one. */
+    private static final Pattern ARCHIVE =
+            Pattern.compile("\\x1f\\x8b|PK\\x03\\x04|.{257}ustar[\\x00 ][0 ]", Pattern.DOTALL);
 
     private static final Pattern STABLE = Pattern.compile("(.*/)?v[0-9]+");
 
@@ -137,9 +145,15 @@ public final class StoredValues {
     }
 
     private static ProviderChain keysIn(Path config) throws IOException {
+        byte[] bytes = SavedText.bytes(config);
+        if (ARCHIVE.matcher(new String(bytes, ISO_8859_1)).lookingAt()) {
+            throw new IOException(
+                    config
+                            + " is an archive; unpack it, and name the EncryptionConfiguration in it");
+        }
         try {
             return EncryptionConfig.anyKey(
-                    config.toString(), SavedText.read(config), new SecureRandom());
+                    config.toString(), SavedText.text(config, bytes), new SecureRandom());
         } catch (IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
         }

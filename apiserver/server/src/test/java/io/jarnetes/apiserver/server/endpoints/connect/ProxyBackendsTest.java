@@ -64,12 +64,13 @@ class ProxyBackendsTest {
 
     private void endpoint(String address, String namespace) {
         listers.add(
-                "",
-                "endpoints",
+                "discovery.k8s.io",
+                "endpointslices",
                 """
-                {'metadata': {'namespace': 'ns', 'name': 's'},
-                 'subsets': [{'ports': [{'name': 'web', 'port': 82}], 'addresses':
-                   [{'ip': '%s', 'targetRef': {'namespace': '%s', 'name': 'p'}}]}]}
+                {'metadata': {'namespace': 'ns', 'name': 's-1',
+                              'labels': {'kubernetes.io/service-name': 's'}},
+                 'ports': [{'name': 'web', 'port': 82}], 'endpoints':
+                   [{'addresses': ['%s'], 'targetRef': {'namespace': '%s', 'name': 'p'}}]}
                 """
                         .formatted(address, namespace));
     }
@@ -136,7 +137,7 @@ class ProxyBackendsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"simulated, 501 simulated nodes", "claims, 503 node", "gone, 404 nodes"})
+    @CsvSource({"simulated, 400 simulated nodes", "claims, 503 node", "gone, 404 nodes"})
     void madeUpAddressesAreNeverChosen(String node, String refusal) {
         pod(node, "10.200.0.2");
         assertThat(List.of(find("pods/p"), find("services/s:80"), find("nodes/" + node)))

@@ -156,14 +156,24 @@ class DeclarationsTest {
         Map<String, Boolean> flags =
                 new TreeMap<>(
                         Map.of(
-                                "prefixInUpdates", metadata.prefixInUpdates(),
-                                "anyFinalizer", metadata.anyFinalizer(),
-                                "createOnUpdate", traits.createOnUpdate(),
-                                "conditionalUpdate", !traits.unconditionalUpdate(),
-                                "returnsDeleted", traits.returnsDeleted(),
-                                "statusAtCreation", traits.statusAtCreation(),
-                                "refusesStoredErrors", !traits.keepsStoredErrors(),
-                                "disabledCountAsChanges", traits.disabled().countAsChanges()));
+                                "prefixInUpdates",
+                                metadata.prefixInUpdates(),
+                                "anyFinalizer",
+                                metadata.anyFinalizer(),
+                                "createOnUpdate",
+                                traits.createOnUpdate(),
+                                "conditionalUpdate",
+                                !traits.unconditionalUpdate(),
+                                "returnsDeleted",
+                                traits.returnsDeleted(),
+                                "lenientBeforeV1",
+                                traits.lenientBeforeV1(),
+                                "statusAtCreation",
+                                traits.statusAtCreation(),
+                                "refusesStoredErrors",
+                                !traits.keepsStoredErrors(),
+                                "disabledCountAsChanges",
+                                traits.disabled().countAsChanges()));
         flags.values().removeIf(on -> !on);
         return flags.keySet();
     }

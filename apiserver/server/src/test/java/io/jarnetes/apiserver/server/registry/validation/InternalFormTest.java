@@ -23,13 +23,6 @@ class InternalFormTest {
     }
 
     @Test
-    void showsHostFieldsInTheSecurityContext() {
-        JsonNode shown = InternalForm.of("PodSpec", json("{'hostNetwork':true}"));
-        assertThat(shown.at("/SecurityContext/HostNetwork").asBoolean()).isTrue();
-        assertThat(shown.at("/SecurityContext/HostPID").asBoolean(true)).isFalse();
-    }
-
-    @Test
     void diffShowsChangedFields() {
         String diff =
                 InternalForm.diff(

@@ -11,7 +11,10 @@ import io.jarnetes.apiserver.server.registry.RequestContext;
 import io.jarnetes.apiserver.server.registry.SentMetadata;
 import io.jarnetes.apiserver.server.registry.Store;
 import io.jarnetes.apiserver.server.registry.generic.GenericStore;
+import io.jarnetes.apiserver.server.registry.validation.Field;
+import io.jarnetes.apiserver.server.registry.validation.MetaValidation;
 import io.jarnetes.kubemodel.Trees;
+import io.jarnetes.kubemodel.syntax.NameRules;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -63,7 +66,12 @@ public final class BindingStore implements Store {
         }
         if (binding.path("target").path("name").asString("").isEmpty()) {
             errors.required("target.name", "");
+        } else if (kind.isEmpty() || kind.equals("Node")) {
+            Field.of(binding, errors).at("target").at("name").follows(NameRules::dns1123Subdomain);
         }
+        Field metadata = Field.of(binding, errors).at("metadata");
+        MetaValidation.annotations(metadata.at("annotations"));
+        MetaValidation.labels(metadata.at("labels"));
         if (!errors.isEmpty()) {
             // Upstream passes on the bare list of errors, whose text becomes that of an internal
             // error.
@@ -86,12 +94,23 @@ public final class BindingStore implements Store {
             throw conflict(name, "pod " + name + " has non-empty .spec.schedulingGates");
         }
         spec.put("nodeName", binding.path("target").path("name").asString(""));
+        ObjectNode old = pod.deepCopy();
         merge(binding, pod, "annotations");
+        checkAnnotations(pod, old);
         merge(binding, pod, "labels");
         ObjectNode status = Trees.child(pod, "status");
         status.remove("nominatedNodeName");
         setScheduled(status, pods.now());
         return pod;
+    }
+
+    /** A Binding can't give a Pod the annotations that an update couldn't. */
+    private static void checkAnnotations(ObjectNode pod, ObjectNode old) {
+        FieldErrors errors = new FieldErrors();
+        PodAnnotations.validateUpdate(Field.of(pod, errors), old);
+        if (!errors.isEmpty()) {
+            throw ApiException.invalid("", "Binding", "", errors.all());
+        }
     }
 
     private static void merge(ObjectNode from, ObjectNode to, String field) {

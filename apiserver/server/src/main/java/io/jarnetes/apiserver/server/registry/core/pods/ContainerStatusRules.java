@@ -1,6 +1,7 @@
 package io.jarnetes.apiserver.server.registry.core.pods;
 
 import io.jarnetes.apiserver.server.registry.validation.Field;
+import io.jarnetes.kubemodel.Quantity;
 import io.jarnetes.kubemodel.Trees;
 import java.util.HashSet;
 import java.util.List;
@@ -16,6 +17,7 @@ final class ContainerStatusRules {
     private static final List<String> KINDS = List.of("container", "initContainer", EPHEMERAL);
 
     private static final int MAX_MESSAGE_BYTES = 1024;
+    private static final long MAX_UID = (1L << 32) - 1;
 
     private ContainerStatusRules() {}
 
@@ -64,7 +66,8 @@ final class ContainerStatusRules {
                 for (Field resource : resources.items()) {
                     requested(
                             resource.at("name"),
-                            PodLists.named(spec.path(kind + "s"), each.at("name").text()));
+                            PodLists.named(spec.path(kind + "s"), each.at("name").text()),
+                            status.at("extendedResourceClaimStatus").value());
                     health(resource.at("resources"));
                 }
             }
@@ -79,12 +82,12 @@ final class ContainerStatusRules {
             user.forbidden("cannot be set for a windows pod");
             return;
         }
-        SecurityRules.id(user.at("uid"));
+        user.at("uid").between(0, MAX_UID);
         SecurityRules.id(user.at("gid"));
         user.at("supplementalGroups").items().forEach(SecurityRules::id);
     }
 
-    private static void requested(Field name, JsonNode container) {
+    private static void requested(Field name, JsonNode container, JsonNode extended) {
         if (container.isMissingNode()) {
             return;
         }
@@ -94,12 +97,32 @@ final class ContainerStatusRules {
                 name.invalid("must match one of the container's resource requests");
             }
         } else if (resources
-                .path("claims")
-                .valueStream()
-                .noneMatch(claim -> name.text().equals("claim:" + PodClaims.key(claim)))) {
+                        .path("claims")
+                        .valueStream()
+                        .noneMatch(claim -> name.text().equals("claim:" + PodClaims.key(claim)))
+                && !isMapped(name.text(), container, extended)) {
             name.invalid(
-                    "must match one of the container's resource claims in a format 'claim:<claimName>/<request>' or 'claim:<claimName>' if request is empty");
+                    "must match one of the container's resource claims as 'claim:<claimName>/<requestName>' when container.resources.claims[*].request is set or 'claim:<claimName>' when it is empty");
         }
+    }
+
+    /** Whether the name is that of a request which stands for an extended resource. */
+    private static boolean isMapped(String name, JsonNode container, JsonNode extended) {
+        String claim = "claim:" + Trees.text(extended, "resourceClaimName") + "/";
+        for (JsonNode mapping : extended.path("requestMappings")) {
+            Quantity amount =
+                    Quantity.at(
+                            container,
+                            "resources",
+                            "requests",
+                            Trees.text(mapping, "resourceName"));
+            if (name.equals(claim + Trees.text(mapping, "requestName"))
+                    && mapping.path("containerName").equals(container.path("name"))
+                    && amount.compareTo(Quantity.ZERO) != 0) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static void health(Field devices) {

@@ -1,7 +1,9 @@
 package io.jarnetes.apiserver.server.registry.core.pods;
 
 import io.jarnetes.apiserver.formats.errors.ApiException;
+import io.jarnetes.apiserver.formats.errors.ApiStatus;
 import io.jarnetes.apiserver.formats.errors.StatusCause;
+import io.jarnetes.apiserver.formats.errors.StatusDetails;
 import io.jarnetes.apiserver.json.tree.Meta;
 import io.jarnetes.apiserver.schema.GroupResource;
 import io.jarnetes.apiserver.server.registry.AdmissionHook;
@@ -121,21 +123,31 @@ final class DisruptionBudgets {
         }
         long allowed = status.path("disruptionsAllowed").asLong(0);
         if (allowed < 0) {
-            throw ApiException.forbidden(
-                    new GroupResource("policy", "poddisruptionbudget"),
-                    name,
-                    "pdb disruptions allowed is negative");
+            String why = "pdb disruptions allowed is negative";
+            throw forbidden(name, why, why);
         }
         if (status.path("disruptedPods").size() > MAX_DISRUPTED_PODS) {
-            throw ApiException.forbidden(
-                    new GroupResource("policy", "poddisruptionbudget"),
+            throw forbidden(
                     name,
-                    "DisruptedPods map too big - too many evictions not confirmed by PDB"
-                            + " controller");
+                    "DisruptedPods map too big - too many evictions not confirmed by PDB controller",
+                    "too many pending evictions not confirmed by PDB controller");
         }
         if (allowed == 0) {
             throw ApiException.tooManyRequests(DENIED, 0, cause(why(name, status)));
         }
+    }
+
+    private static ApiException forbidden(String name, String why, String cause) {
+        GroupResource kind = new GroupResource("policy", "poddisruptionbudget");
+        String message = ApiException.forbidden(kind, name, why).status().message();
+        List<StatusCause> causes = List.of(cause(refusal(name) + ": " + cause));
+        StatusDetails details =
+                new StatusDetails(name, kind.group(), kind.resource(), "", causes, 0);
+        return new ApiException(new ApiStatus(403, "Forbidden", message, details));
+    }
+
+    private static String refusal(String name) {
+        return "The disruption budget " + name + " does not allow evicting pods currently";
     }
 
     private static String why(String name, JsonNode status) {
@@ -145,8 +157,7 @@ final class DisruptionBudgets {
                         ? Trees.text(condition, "message")
                         : "";
         String reason = Trees.text(condition, "reason");
-        String refusal =
-                "The disruption budget " + name + " does not allow evicting pods currently";
+        String refusal = refusal(name);
         if (!message.isEmpty() && reason.equals("SyncFailed")) {
             return refusal + " because it failed sync: " + message;
         }

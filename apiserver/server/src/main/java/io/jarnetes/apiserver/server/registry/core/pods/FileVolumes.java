@@ -11,7 +11,13 @@ import tools.jackson.databind.JsonNode;
 final class FileVolumes {
 
     private static final List<String> PROJECTIONS =
-            List.of("secret", "configMap", "downwardAPI", "serviceAccountToken");
+            List.of(
+                    "secret",
+                    "configMap",
+                    "downwardAPI",
+                    "serviceAccountToken",
+                    "clusterTrustBundle",
+                    "podCertificate");
     private static final int MAX_MODE = 0777;
     private static final long MIN_TOKEN_SECONDS = 600;
     private static final long MAX_TOKEN_SECONDS = 1L << 32;
@@ -76,23 +82,26 @@ final class FileVolumes {
                 switch (kind) {
                     case "downwardAPI" -> downwardFiles(source);
                     case "serviceAccountToken" -> token(source, volume);
+                    case "clusterTrustBundle" ->
+                            CertificateSources.trustBundle(source, paths, volume);
+                    case "podCertificate" ->
+                            CertificateSources.podCertificate(source, paths, volume);
                     default -> keyed(source, "name");
                 }
-                conflicts(source, paths, volume);
+                conflicts(source, kind, paths, volume);
             }
-            boolean other = each.at("clusterTrustBundle").set() || each.at("podCertificate").set();
-            if (kinds.size() + (other ? 1 : 0) > 1) {
+            if (kinds.size() > 1) {
                 each.forbidden("may not specify more than 1 volume type per source");
             }
         }
     }
 
     /** Reports two files with the same path, one of which would be hidden. */
-    private static void conflicts(Field source, Set<String> paths, Field volume) {
+    private static void conflicts(Field source, String kind, Set<String> paths, Field volume) {
         for (Field file : source.at("items").items()) {
             String path = file.at("path").text();
             if (!path.isEmpty() && !paths.add(path)) {
-                String shown = source.value().has("name") ? source.at("name").text() : path;
+                String shown = kind.equals("downwardAPI") ? path : source.at("name").text();
                 volume.invalid(shown, "conflicting duplicate paths");
             }
         }

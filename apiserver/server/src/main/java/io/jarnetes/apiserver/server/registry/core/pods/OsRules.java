@@ -34,17 +34,17 @@ final class OsRules {
     static void windows(Field spec) {
         Field context = spec.at("securityContext");
         forbid(context, List.of("appArmorProfile", "seLinuxOptions"));
+        forbid(context, List.of("seccompProfile", "fsGroup", "fsGroupChangePolicy"));
+        context.at("sysctls").forbiddenUnlessEmpty(NOT_FOR_WINDOWS);
+        forbid(context, List.of("runAsUser", "runAsGroup", "supplementalGroups"));
+        forbid(context, List.of("supplementalGroupsPolicy", "seLinuxChangePolicy"));
         forbid(spec, List.of("hostUsers"));
         for (String name : List.of("hostPID", "hostIPC")) {
             if (spec.at(name).flag()) {
                 spec.at(name).forbidden(NOT_FOR_WINDOWS);
             }
         }
-        forbid(context, List.of("seccompProfile", "fsGroup", "fsGroupChangePolicy"));
-        context.at("sysctls").forbiddenUnlessEmpty(NOT_FOR_WINDOWS);
         forbid(spec, List.of("shareProcessNamespace"));
-        forbid(context, List.of("runAsUser", "runAsGroup", "supplementalGroups"));
-        forbid(context, List.of("supplementalGroupsPolicy", "seLinuxChangePolicy"));
         for (Field container : PodLists.containers(spec)) {
             forbid(container.at("securityContext"), CONTAINERS_OF_LINUX);
         }

@@ -58,10 +58,6 @@ final class PodPartRules {
 
     private static void podLevel(Field spec, JsonNode old) {
         Field resources = spec.at("resources");
-        if (!resources.set() && !old.isEmpty()) {
-            resources.forbidden("pod-level resources cannot be removed");
-            return;
-        }
         if (resources.set() && resources.empty() && !old.isObject()) {
             spec.forbidden(ONLY_RESIZABLE);
         }
@@ -144,14 +140,10 @@ final class PodPartRules {
         }
     }
 
-    /**
-     * The subresource has already restored all other fields of the container. Upstream loses the
-     * new claims before it compares, so it can't resize a container that has some.
-     */
+    /** The subresource has already restored all other fields of the container. */
     private static boolean onlyResized(Field container, JsonNode old) {
-        JsonNode resources = fixed(container.at("resources").value()).without("claims");
         return Semantic.equalIn("core.v1.Container", "resizePolicy", container.value(), old)
-                && sameFixed(resources, old.path("resources"));
+                && sameFixed(container.at("resources").value(), old.path("resources"));
     }
 
     private static boolean sameFixed(JsonNode resources, JsonNode old) {

@@ -1,7 +1,10 @@
 package io.jarnetes.apiserver.server.registry.core.pods;
 
 import io.jarnetes.kubemodel.Quantity;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** A pod's quality of service class, from its containers' requests and limits. */
@@ -13,53 +16,30 @@ public final class PodQos {
 
     public static String of(JsonNode spec) {
         JsonNode podLevel = spec.path("resources");
-        // Even empty resources of the Pod decide in place of its containers'.
-        if (podLevel.isObject()) {
-            return !present(podLevel)
-                    ? "BestEffort"
-                    : guaranteed(podLevel) ? "Guaranteed" : "Burstable";
-        }
-        boolean any = false;
-        boolean all = true;
-        for (String list : List.of("containers", "initContainers")) {
-            for (JsonNode container : spec.path(list)) {
-                any |= present(container.path("resources"));
-                all &= guaranteed(container.path("resources"));
+        boolean ownResources =
+                Stream.of("requests", "limits")
+                        .flatMap(kind -> podLevel.path(kind).propertyNames().stream())
+                        .anyMatch(PodLevelResources::supported);
+        Set<String> classes = new HashSet<>();
+        if (ownResources) {
+            addClasses(podLevel, classes);
+        } else {
+            for (String list : List.of("containers", "initContainers")) {
+                spec.path(list)
+                        .forEach(container -> addClasses(container.path("resources"), classes));
             }
         }
-        if (!any) {
-            return "BestEffort";
-        }
-        return all ? "Guaranteed" : "Burstable";
+        return classes.size() > 1 ? "Burstable" : classes.stream().findAny().orElse("BestEffort");
     }
 
-    private static boolean present(JsonNode resources) {
-        for (String kind : List.of("requests", "limits")) {
-            for (String name : RESOURCES) {
-                if (!isZero(resources.path(kind).path(name))) {
-                    return true;
-                }
-            }
-        }
-        return false;
-    }
-
-    private static boolean guaranteed(JsonNode resources) {
+    private static void addClasses(JsonNode resources, Set<String> classes) {
         for (String name : RESOURCES) {
-            JsonNode limit = resources.path("limits").path(name);
-            JsonNode request = resources.path("requests").path(name);
-            boolean same =
-                    request.isMissingNode()
-                            || Quantity.at(request).compareTo(Quantity.at(limit)) == 0;
-            if (isZero(limit) || !same) {
-                return false;
+            Quantity request = Quantity.at(resources, "requests", name);
+            if (request.compareTo(Quantity.at(resources, "limits", name)) != 0) {
+                classes.add("Burstable");
+            } else {
+                classes.add(request.compareTo(Quantity.ZERO) == 0 ? "BestEffort" : "Guaranteed");
             }
         }
-        return true;
-    }
-
-    private static boolean isZero(JsonNode quantity) {
-        String text = quantity.asString("");
-        return text.isEmpty() || text.equals("0");
     }
 }

@@ -64,7 +64,10 @@ final class PodSubresources {
         if (Trees.text(old, "spec", "os", "name").equals("windows")) {
             throw refused(old, "windows pods cannot be resized");
         }
-        restore(pod, old, resized(Trees.child(pod, "spec"), Trees.child(old, "spec")));
+        ObjectNode spec = resized(Trees.child(pod, "spec"), Trees.child(old, "spec"));
+        PodLevelResources.keep(spec, old.path("spec"));
+        PodLevelResources.setDefaults(spec);
+        restore(pod, old, spec);
     }
 
     private void validateResize(Field pod, ObjectNode old) {

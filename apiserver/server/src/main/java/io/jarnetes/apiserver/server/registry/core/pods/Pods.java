@@ -33,7 +33,8 @@ public final class Pods implements Strategy {
                     .disabled(
                             "status.containerStatuses|initContainerStatuses"
                                     + "|ephemeralContainerStatuses.*.volumeMounts.*.volumeStatus",
-                            "status.nodeAllocatableResourceClaimStatuses")
+                            "status.nodeAllocatableResourceClaimStatuses",
+                            "status.volumeHealth")
                     .statusKeeps("metadata.deletionTimestamp", "metadata.ownerReferences")
                     .selectors(
                             FieldLabels.of(
@@ -86,16 +87,27 @@ public final class Pods implements Strategy {
             condition.put("reason", "SchedulingGated");
             condition.put("message", "Scheduling is blocked due to non-empty scheduling gates");
         }
+        PodLevelResources.setDefaults(Trees.child(pod, "spec"));
         status.put("qosClass", PodQos.of(pod.path("spec")));
         LabelKeys.merge(pod);
         AppArmor.settle(context, pod);
     }
 
-    /** A kubelet can't change the QoS class. */
+    @Override
+    public void prepareForUpdate(RequestContext context, ObjectNode pod, ObjectNode old) {
+        PodLevelResources.keep(Trees.child(pod, "spec"), old.path("spec"));
+    }
+
+    /** Fields that a client leaves out, perhaps because it doesn't know them, stay as they are. */
     @Override
     public void prepareForStatusUpdate(RequestContext context, ObjectNode pod, ObjectNode old) {
         ObjectNode status = Trees.child(pod, "status");
         keepGenerations(status, old.path("status"));
+        for (String name : List.of("resourceClaimStatuses", "extendedResourceClaimStatus")) {
+            if (!status.hasNonNull(name) && old.path("status").hasNonNull(name)) {
+                status.set(name, old.path("status").get(name).deepCopy());
+            }
+        }
         if (status.path("qosClass").asString("").isEmpty() && old.path("status").isObject()) {
             Meta.copyField(Trees.child(old, "status"), status, "qosClass");
         }

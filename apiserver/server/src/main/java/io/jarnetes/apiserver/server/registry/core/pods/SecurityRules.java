@@ -21,8 +21,7 @@ final class SecurityRules {
 
     private static final int MAX_PROFILE_BYTES = 4095;
 
-    /** MountOption needs a feature gate that is off. */
-    private static final List<String> SE_LINUX_POLICIES = List.of("Recursive");
+    private static final List<String> SE_LINUX_POLICIES = List.of("MountOption", "Recursive");
 
     /**
      * The sysctls that belong to a namespace of the kernel, by the field that shares the host's.
@@ -47,10 +46,6 @@ final class SecurityRules {
         id(context.at("runAsUser"));
         id(context.at("runAsGroup"));
         context.at("supplementalGroups").items().forEach(SecurityRules::id);
-        if (spec.at("shareProcessNamespace").flag() && spec.at("hostPID").flag()) {
-            context.at("shareProcessNamespace")
-                    .invalid(true, "ShareProcessNamespace and HostPID cannot both be enabled");
-        }
         sysctls(context.at("sysctls"), spec);
         context.at("fsGroupChangePolicy").optionalOneOf(FS_GROUP_POLICIES);
         seccomp(context.at("seccompProfile"));
@@ -58,6 +53,10 @@ final class SecurityRules {
         appArmor(context.at("appArmorProfile"));
         context.at("supplementalGroupsPolicy").optionalOneOf(GROUP_POLICIES);
         context.at("seLinuxChangePolicy").optionalOneOf(SE_LINUX_POLICIES);
+        if (spec.at("shareProcessNamespace").flag() && spec.at("hostPID").flag()) {
+            spec.at("shareProcessNamespace")
+                    .invalid("ShareProcessNamespace and HostPID cannot both be enabled");
+        }
     }
 
     /** The numeric ID of a user or group. */

@@ -127,10 +127,7 @@ final class VolumeRules {
             }
             case "ephemeral" -> ephemeral(source.at("volumeClaimTemplate"), volume.at("name"));
             case "image" -> {
-                // Tools may fill in the reference between a template and its pods.
-                if (pod != null) {
-                    source.at("reference").needed();
-                }
+                source.at("reference").needed();
                 source.at("pullPolicy").nonEmptyOneOf(ContainerRules.PULL);
             }
             default -> VolumeDrivers.ofPod(type, volume);

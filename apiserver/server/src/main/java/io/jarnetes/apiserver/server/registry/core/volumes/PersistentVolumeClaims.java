@@ -26,6 +26,7 @@ public final class PersistentVolumeClaims implements Strategy {
             Declaration.of("", "persistentvolumeclaims")
                     .prefixInUpdates()
                     .returnsDeleted()
+                    .disabled("status.healthStatus")
                     .strategy(_ -> new PersistentVolumeClaims());
 
     private static final List<String> RESIZE_STATES =

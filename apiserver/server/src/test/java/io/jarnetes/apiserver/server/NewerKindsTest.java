@@ -24,6 +24,7 @@ import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.bouncycastle.asn1.x500.RDN;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.Extension;
@@ -32,13 +33,14 @@ import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The kinds that are served only with {@code --runtime-config}. */
+/** The kinds that are stored as a beta, in their stable and beta versions. */
 @Timeout(120)
-class BetaKindsTest {
+class NewerKindsTest {
 
     private static final String BETA = "--runtime-config=api/beta=true";
     private static final List<String> KINDS =
@@ -48,7 +50,7 @@ class BetaKindsTest {
                     "LeaseCandidate",
                     "PodCertificateRequest",
                     "StorageVersionMigration");
-    private static final Path TRANSCRIPT = Path.of("src/test/testdata/beta-kinds.txt");
+    private static final Path TRANSCRIPT = Path.of("src/test/testdata/newer-kinds.txt");
 
     /** The key for which the transcript requests certificates. */
     private static final String KEY =
@@ -61,7 +63,7 @@ class BetaKindsTest {
 
     /**
      * {@code -Drewrite=URL} records as in {@link ServedTranscriptTest}. Upstream's server also
-     * needs {@link #BETA}, and the feature gates of the five kinds.
+     * needs {@link #BETA}, and the feature gate CoordinatedLeaderElection.
      */
     @Test
     void theAnswersAreUpstreams() throws Exception {
@@ -75,32 +77,13 @@ class BetaKindsTest {
             define(transcript);
             List<String> actual =
                     transcript.replay(expected).stream()
-                            .map(BetaKindsTest::withoutCertificates)
+                            .map(NewerKindsTest::withoutCertificates)
                             .toList();
             if (upstream.isEmpty()) {
                 Transcripts.check(TRANSCRIPT, actual);
             } else {
                 Files.write(TRANSCRIPT, actual);
             }
-        }
-    }
-
-    @Test
-    void deprecatedVersionsWarn() throws Exception {
-        try (ReadyApi api = new ReadyApi(dir, new FakeEtcdKv(), BETA)) {
-            assertThat(
-                            api.call(
-                                            "GET",
-                                            "/apis/storage.k8s.io/v1beta1/volumeattributesclasses",
-                                            "")
-                                    .headers())
-                    .containsValue(
-                            "299 - \"storage.k8s.io/v1beta1 VolumeAttributesClass is deprecated in v1.34+, unavailable in v1.37+; use storage.k8s.io/v1 VolumeAttributesClass\"");
-            assertThat(
-                            api.call("GET", "/apis/resource.k8s.io/v1beta2/devicetaintrules", "")
-                                    .headers()
-                                    .values())
-                    .noneMatch(value -> value.contains("deprecated"));
         }
     }
 
@@ -129,13 +112,13 @@ class BetaKindsTest {
                         "eve",
                         "Content-Type",
                         "application/json");
-        try (ReadyApi api = new ReadyApi(dir, new FakeEtcdKv(), BETA)) {
+        try (ReadyApi api = new ReadyApi(dir, new FakeEtcdKv())) {
             Supplier<ServedClient.Reply> create =
                     () ->
                             assertDoesNotThrow(() ->
                                     api.client.call(
                                             "POST",
-                                            "/apis/certificates.k8s.io/v1beta1/clustertrustbundles",
+                                            "/apis/certificates.k8s.io/v1/clustertrustbundles",
                                             eve,
                                             bundle));
             api.apply(rbac + "clusterroles/a", role.formatted("create"));
@@ -151,6 +134,41 @@ class BetaKindsTest {
                                     .contains("user not permitted to attest for signerName"));
             api.apply(rbac + "clusterroles/a", role.formatted("create, attest"));
             Eventually.until("the permission", () -> create.get().status() == 201);
+        }
+    }
+
+    /** As in the conformance test: an elliptic key, no subject, and the shortest lifetime. */
+    @Test
+    void aCertificateForAnEllipticKeyIsIssuedByApply() throws Exception {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(256);
+        KeyPair pair = generator.generateKeyPair();
+        var signer = new JcaContentSignerBuilder("SHA256withECDSA").build(pair.getPrivate());
+        byte[] request =
+                new JcaPKCS10CertificationRequestBuilder(new X500Name(new RDN[0]), pair.getPublic())
+                        .build(signer)
+                        .getEncoded();
+        byte[] leaf = certificate(pair.getPublic().getEncoded(), -1, 59).build(signer).getEncoded();
+        String path = "/apis/certificates.k8s.io/v1/namespaces/default/podcertificaterequests/a";
+        String head =
+                "{kind: PodCertificateRequest, apiVersion: certificates.k8s.io/v1, metadata: {name: a}, ";
+        String spec =
+                """
+                spec: {signerName: example.com/s, podName: p, podUID: u, serviceAccountName: s,
+                 serviceAccountUID: u, nodeName: a, nodeUID: u, stubPKCS10Request: '%s'}}
+                """;
+        String status =
+                """
+                status: {certificateChain: '%s', notBefore: '%s', beginRefreshAt: '%s', notAfter: '%s',
+                 conditions: [{type: Issued, status: 'True', reason: A, lastTransitionTime: '%2$s'}]}}
+                """;
+        try (ReadyApi api = new ReadyApi(dir, new FakeEtcdKv())) {
+            api.apply(path, head + spec.formatted(Base64.getEncoder().encodeToString(request)));
+            api.apply(
+                    path + "/status",
+                    head + status.formatted(pem(leaf), after(-1), after(14), after(59)));
+            assertThat(api.get(path).at("/status/conditions/0/type").asString())
+                    .isEqualTo("Issued");
         }
     }
 
