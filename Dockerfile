@@ -48,6 +48,7 @@ RUN apt-get update \
       bash-completion ca-certificates curl docker-cli jq less nano openssl procps socat vim-tiny \
  && rm -rf /var/lib/apt/lists/* /var/cache/apt/*
 COPY --from=sources /lab/install-kubectl /opt/lab/
+ARG JARNETES_KUBECTL
 RUN /opt/lab/install-kubectl
 COPY --from=build /opt/jarnetes /opt/jarnetes
 COPY --from=sources /lab /opt/lab

@@ -41,6 +41,32 @@ jobs:
           name: first-tier-reports-${{ matrix.runner }}-${{ matrix.java }}
           path: '**/target/*-reports'
 
+  # The other tests use stand-ins for what they can't pull. This starts the images that users get.
+  images:
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [ubuntu-24.04, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: |
+          docker compose up --wait
+          docker compose run --rm -T tools kubectl get nodes
+          docker compose down --volumes
+      - working-directory: compose/12-exam
+        run: |
+          docker compose up --wait
+          docker compose run --rm -T tools kubectl run web --image=nginx
+          docker compose run --rm -T tools kubectl wait pod/web --for=condition=Ready --timeout=5m
+          docker compose run --rm -T tools sh -ec 'crictl version; helm version; yq --version'
+      - if: failure()
+        working-directory: compose/12-exam
+        run: docker compose logs
+
   test:
     runs-on: ubuntu-24.04
     timeout-minutes: 300
@@ -61,6 +87,11 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      # Go takes long, and most of the disk, to build upstream's programs.
+      - uses: actions/cache@v4
+        with:
+          path: .cache/peers
+          key: peers-${{ hashFiles('hack/lib/peers', 'hack/lib/test/tools', 'tests/tools/**') }}
       # The runner moves HOME, but Java takes the home folder from /etc/passwd.
       - run: |
           git config --global --add safe.directory "$PWD"

@@ -50,7 +50,7 @@ services:
     <<: *jarnetes
     build:
       context: ../..
-      args: [JARNETES_BASE, JARNETES_IMAGE]
+      args: [JARNETES_BASE, JARNETES_IMAGE, JARNETES_KUBECTL]
       network: ${JARNETES_BUILD_NETWORK:-}
     entrypoint: [/opt/lab/guide, "kube-apiserver-1:6443"]
     environment:

@@ -71,7 +71,7 @@ services:
     <<: *jarnetes
     build:
       context: ../..
-      args: [JARNETES_BASE, JARNETES_IMAGE]
+      args: [JARNETES_BASE, JARNETES_IMAGE, JARNETES_KUBECTL]
       network: ${JARNETES_BUILD_NETWORK:-}
     entrypoint: [/opt/lab/guide, "etcd-4:2379", "etcd-5:2379"]
     environment:

@@ -48,7 +48,7 @@ services:
     labels: [io.jarnetes.challenges]
     build:
       context: ../..
-      args: [JARNETES_BASE, JARNETES_IMAGE]
+      args: [JARNETES_BASE, JARNETES_IMAGE, JARNETES_KUBECTL]
       network: ${JARNETES_BUILD_NETWORK:-}
     entrypoint: [/opt/lab/guide, "jarnetes:${APISERVER_PORT:-6443}", "/data/jarnetes-data/jarnetes.env"]
     environment:

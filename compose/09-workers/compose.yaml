@@ -14,6 +14,7 @@ x-worker-image: &worker-image
   pull_policy: never
   environment:
     OFFLINE: ${OFFLINE:-false}
+    REGISTRY_MIRROR: ${REGISTRY_MIRROR:-}
     # The control plane has routes to the Pods.
     POD_PROXY: "false"
   # `docker compose logs worker-1` shows what would otherwise fill the screen.
@@ -29,6 +30,8 @@ x-worker: &worker
   security_opt: [apparmor=unconfined, label=disable, seccomp=unconfined, systempaths=unconfined]
   device_cgroup_rules: ["a *:* rwm"]
   cgroup: private
+  # systemd is the first process.
+  init: false
   # As in the image, from which Podman drops it.
   healthcheck: {test: [CMD, worker, health], interval: 3s, timeout: 60s, start_period: 10m, retries: 20}
   # All its Pods together would otherwise weigh as much as one other container.
@@ -112,7 +115,7 @@ services:
     <<: *jarnetes
     build:
       context: ../..
-      args: [JARNETES_BASE, JARNETES_IMAGE]
+      args: [JARNETES_BASE, JARNETES_IMAGE, JARNETES_KUBECTL]
       network: ${JARNETES_BUILD_NETWORK:-}
     depends_on:
       control-plane: {condition: service_healthy}
@@ -129,7 +132,7 @@ services:
       NOTE: |
         With kubectl and etcdctl of your own, begin with: . ./jarnetes-data/jarnetes.env
         Or, in any shell, PowerShell too: kubectl --kubeconfig ./jarnetes-data/pki/admin.kubeconfig get nodes
-        For kubectl top, NetworkPolicies, Ingresses and LoadBalancer Services, start with ADDONS=all.
+        For kubectl top, Ingresses, Gateways and LoadBalancer Services, start once with ADDONS=all.
       SETTLE_SECONDS: 1
 
   # docker compose run --rm tools

@@ -16,6 +16,7 @@ x-node: &node
   command: manual
   environment:
     OFFLINE: ${OFFLINE:-false}
+    REGISTRY_MIRROR: ${REGISTRY_MIRROR:-}
   attach: false
   logging: *logging
   cap_add: [ALL]
@@ -23,6 +24,8 @@ x-node: &node
   security_opt: [apparmor=unconfined, label=disable, seccomp=unconfined, systempaths=unconfined]
   device_cgroup_rules: ["a *:* rwm"]
   cgroup: private
+  # systemd is the first process.
+  init: false
   # As in the image, from which Podman drops it.
   healthcheck: {test: [CMD, worker, health], interval: 3s, timeout: 60s, start_period: 10m, retries: 20}
   cpu_shares: 4096
@@ -105,7 +108,7 @@ services:
     <<: *jarnetes
     build:
       context: ../..
-      args: [JARNETES_BASE, JARNETES_IMAGE]
+      args: [JARNETES_BASE, JARNETES_IMAGE, JARNETES_KUBECTL]
       network: ${JARNETES_BUILD_NETWORK:-}
     depends_on:
       node-0: {condition: service_healthy}

@@ -11,8 +11,8 @@ x-jarnetes: &jarnetes
 
 # A node of lab 11, which has nearly all rights of the host's root.
 x-node: &node
-  command: exam
-  # Only the steps of the start are logged. The kubelet's log is in the node's /var/log.
+  command: exam-node
+  # Only the steps of the start are logged. The rest is in the node's journal.
   attach: true
   depends_on:
     programs: {condition: service_completed_successfully}
@@ -32,7 +32,7 @@ services:
     <<: *jarnetes
     build:
       context: ../..
-      args: [JARNETES_BASE, JARNETES_IMAGE]
+      args: [JARNETES_BASE, JARNETES_IMAGE, JARNETES_KUBECTL]
       network: ${JARNETES_BUILD_NETWORK:-}
     entrypoint: /opt/lab/share-programs
     volumes:
@@ -47,7 +47,16 @@ services:
     networks:
       default: {ipv4_address: "${NODE_NETWORK:-172.16.80}.10"}
     volumes:
+      # `docker compose cp` sees only what Docker has mounted.
       - controlplane:/var
+      - controlplane-data:/data
+      - controlplane-kubernetes:/etc/kubernetes
+      - controlplane-home:/home
+      - controlplane-mnt:/mnt
+      - controlplane-opt:/opt
+      - controlplane-root:/root
+      - controlplane-srv:/srv
+      - controlplane-tmp:/tmp
       - exam:/exam
       - .:/lab:ro
 
@@ -61,6 +70,14 @@ services:
       default: {ipv4_address: "${NODE_NETWORK:-172.16.80}.11"}
     volumes:
       - node01:/var
+      - node01-data:/data
+      - node01-kubernetes:/etc/kubernetes
+      - node01-home:/home
+      - node01-mnt:/mnt
+      - node01-opt:/opt
+      - node01-root:/root
+      - node01-srv:/srv
+      - node01-tmp:/tmp
       - exam:/exam
     ports:
       - 127.0.0.1:${NODE_PORT:-30080}:30080
@@ -77,7 +94,7 @@ services:
       # The console. Without CONSOLE_PORT, Docker chooses a free port.
       - 127.0.0.1:${CONSOLE_PORT:-}:7380
     volumes:
-      - controlplane:/controlplane:ro
+      - controlplane-kubernetes:/controlplane/etc/kubernetes:ro
     environment:
       CONSOLE: ${CONSOLE:-on}
       ETCDCTL_ENDPOINTS: https://controlplane:2379
@@ -88,7 +105,7 @@ services:
         kubectl get nodes
         ssh node01
       NOTE: |
-        kubectl top, NetworkPolicies, Ingresses and LoadBalancer Services need ADDONS=all. This start has: ${ADDONS:-none}
+        For Ingresses, Gateways and LoadBalancer Services, put ADDONS=all into the file .env.
       SETTLE_SECONDS: 0
 
   # docker compose run --rm tools
@@ -117,3 +134,19 @@ volumes:
   controlplane:
   node01:
   exam:
+  controlplane-data:
+  controlplane-home:
+  controlplane-kubernetes:
+  controlplane-mnt:
+  controlplane-opt:
+  controlplane-root:
+  controlplane-srv:
+  controlplane-tmp:
+  node01-data:
+  node01-home:
+  node01-kubernetes:
+  node01-mnt:
+  node01-opt:
+  node01-root:
+  node01-srv:
+  node01-tmp:

@@ -51,7 +51,7 @@ services:
     security_opt: [label=disable]
     build:
       context: ../../..
-      args: [JARNETES_BASE, JARNETES_IMAGE]
+      args: [JARNETES_BASE, JARNETES_IMAGE, JARNETES_KUBECTL]
       network: ${JARNETES_BUILD_NETWORK:-}
     entrypoint:
       - /opt/lab/guide

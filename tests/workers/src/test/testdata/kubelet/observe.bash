@@ -17,8 +17,7 @@ prepare() {
   etcdctl $(etcd_flags) snapshot save ~/backup.db
   etcdutl snapshot restore ~/backup.db --data-dir $outside/restored --bump-revision 1000000 --mark-compacted
   # Only a whole pass over the folder decides between two files with one Pod.
-  printf 'apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\nfileCheckFrequency: 2s\n' \
-    > /etc/kubelet.conf.d/20-edits.conf
+  sed -i '/^fileCheckFrequency:/s/ .*/ 2s/' /var/lib/kubelet/config.yaml
   worker restart kubelet
 }
 

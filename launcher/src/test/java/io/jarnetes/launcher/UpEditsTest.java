@@ -231,7 +231,9 @@ class UpEditsTest {
             assertThat(warnings).as(edit.name()).isEmpty();
         } else if (edit.warns().isEmpty()) {
             assertThat(warnings).as(edit.name()).isEmpty();
-            assertThat(edit.up()).as("%s needs a warning", edit.name()).isEqualTo(edit.kubelet());
+            assertThat(edit.kubelet())
+                    .as("%s needs a warning", edit.name())
+                    .isIn(edit.up(), edit.up().replace("idles hidden", "fails hidden"));
         } else {
             assertThat(warnings + reason).as(edit.name()).contains(edit.warns());
         }

@@ -150,7 +150,7 @@ class WorkerSetupTest {
     @Test
     void theFlagsAreRememberedAndTheCertificatesRenewed() throws Exception {
         prepare(external("192.0.2.1"));
-        assertThat(up("--print-commands --bind-address=0.0.0.0"))
+        assertThat(up("--print-commands --addons= --bind-address=0.0.0.0"))
                 .contains("--advertise-address=192.0.2.1", "--workers=pi=192.0.2.9")
                 .doesNotContain("node-0");
         assertThat(Commands.run(new PkiCommand(), "renew", dir.resolve("pki").toString()).output())
@@ -162,9 +162,10 @@ class WorkerSetupTest {
             delimiter = '|',
             textBlock =
                     """
-                    ingress | ingress,load-balancer | metrics-server,network-policy
+                    ingress | ingress,load-balancer | metrics-server
+                    '' | '' | metrics-server,ingress,load-balancer
                     all | metrics-server,network-policy,ingress,load-balancer | none
-                    none | '' | metrics-server,network-policy,ingress,load-balancer
+                    none | none | metrics-server,network-policy,ingress,load-balancer
                     """)
     void addonsAreRememberedAndTheOthersAreMissing(String word, String running, String missing)
             throws Exception {

@@ -39,6 +39,9 @@ public record WorkerLines(WorkerOptions workers, WorkerFiles files, Path pki) {
     List<String> missingAddons() {
         List<String> missing = new ArrayList<>(AddonNames.ALL);
         missing.removeAll(workers.addons());
+        if (workers.enabled() && !workers.addons().contains(WorkerOptions.NO_ADDON)) {
+            missing.remove(AddonNames.POLICY);
+        }
         return missing.isEmpty() ? List.of(AddonNames.NONE) : missing;
     }
 

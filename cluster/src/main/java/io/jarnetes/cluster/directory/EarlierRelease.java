@@ -161,6 +161,12 @@ public final class EarlierRelease {
             List<String> given = text(program + "-args").lines().toList();
             List<String> words =
                     new ArrayList<>(absolute.size() == given.size() ? absolute : given);
+            for (int i = 0; i < given.size(); i++) {
+                // Those releases took this flag's value for a path too.
+                if (given.get(i).matches("-*runtime-config\\+?=.*")) {
+                    words.set(i, given.get(i));
+                }
+            }
             words.replaceAll(word ->
                     word.matches("-*" + Manifests.ENCRYPTION + "=.+")
                                     && values.containsKey(Manifests.ENCRYPTION)

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
  * @param containers the number of workers to start in Docker, which are named from worker-1 on
  * @param image of the containers; empty for our own, which is built if it is missing
  * @param isolated whether the containers' network has no way out
- * @param addons the name of each one, including those that others need
+ * @param addons the name of each one, including those that others need. {@link #NO_ADDON} among
+ *     them switches off the default, which is network-policy
  */
 public record WorkerOptions(
         String host,
@@ -27,6 +28,8 @@ public record WorkerOptions(
 
     /** No real workers. */
     public static final WorkerOptions NONE = inDocker(0);
+
+    public static final String NO_ADDON = "none";
 
     /** The last number in a container's address is its own number plus this. */
     private static final int ADDRESS_OFFSET = 10;

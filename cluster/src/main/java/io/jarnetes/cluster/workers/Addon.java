@@ -1,5 +1,6 @@
 package io.jarnetes.cluster.workers;
 
+import io.jarnetes.cluster.spec.WorkerOptions;
 import io.jarnetes.cluster.text.UserException;
 import java.util.EnumSet;
 import java.util.List;
@@ -20,15 +21,34 @@ public enum Addon {
     }
 
     /**
-     * Reads names, {@code all} or {@code none}, and adds what the named add-ons need.
+     * Reads names and {@code all}, and adds what the named add-ons need. Unless one word is {@code
+     * none}, NetworkPolicies are enforced too.
      *
      * @throws UserException for any other word
      */
     public static Set<Addon> parse(List<String> words) {
+        Set<Addon> found = named(words);
+        if (!hasNone(words)) {
+            found.add(NETWORK_POLICY);
+        }
+        return found;
+    }
+
+    /** The words in the form that a cluster keeps; empty if they choose nothing. */
+    public static List<String> names(List<String> words) {
+        Stream<String> none = hasNone(words) ? Stream.of(WorkerOptions.NO_ADDON) : Stream.empty();
+        return Stream.concat(none, named(words).stream().map(Addon::text)).toList();
+    }
+
+    private static boolean hasNone(List<String> words) {
+        return words.stream().map(String::strip).anyMatch(WorkerOptions.NO_ADDON::equals);
+    }
+
+    private static Set<Addon> named(List<String> words) {
         Set<Addon> found = EnumSet.noneOf(Addon.class);
         for (String word : words) {
             switch (word.strip()) {
-                case "", "none" -> {}
+                case "", WorkerOptions.NO_ADDON -> {}
                 case "all" -> found.addAll(List.of(values()));
                 default -> found.add(named(word.strip()));
             }
@@ -37,11 +57,6 @@ public enum Addon {
             found.add(LOAD_BALANCER);
         }
         return found;
-    }
-
-    /** The names of what {@link #parse} finds. */
-    public static List<String> names(List<String> words) {
-        return parse(words).stream().map(Addon::text).toList();
     }
 
     private static Addon named(String word) {

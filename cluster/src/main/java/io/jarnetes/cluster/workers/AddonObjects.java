@@ -80,11 +80,12 @@ record AddonObjects(ApiClient client, boolean signedKubelets) {
         if (addon == Addon.LOAD_BALANCER) {
             LoadBalancers.withdraw(client);
         }
+        ObjectNode withPods = Json.of("propagationPolicy", "Background");
         for (KubeObject object : objects(addon).reversed()) {
             Resource resource = ClusterObjects.resource(object);
             client.find(resource, object.namespace(), object.name())
                     .filter(found -> found.labels().containsKey(LABEL))
-                    .ifPresent(found -> client.deleteIfThere(resource.path(found), null));
+                    .ifPresent(found -> client.deleteIfThere(resource.path(found), withPods));
         }
     }
 

@@ -65,7 +65,7 @@ record WorkerContainer(
             LockSupport.parkNanos(PAUSE_NANOS);
             follow("0", invocation);
         }
-        docker.run("stop", "-t", "5", container());
+        docker.run("stop", container());
         return 0;
     }
 
@@ -99,6 +99,9 @@ record WorkerContainer(
         }
         // By default, a whole worker gets as much of a busy processor as one thread.
         args.add("--cpu-shares=4096");
+        // systemd is the first process, whatever the engine's default is.
+        args.add("--init=false");
+        args.add("--env=REGISTRY_MIRROR");
         args.add("--no-healthcheck");
         args.add("--log-driver=local");
         args.add("--tmpfs=/run:exec,mode=755");

@@ -36,7 +36,7 @@ public final class WorkerRules {
                                     options.dataDir(), kind(remembered.workers()), kind(workers)));
         }
         if (!workers.enabled()) {
-            if (!workers.addons().isEmpty()) {
+            if (!workers.addons().stream().allMatch(WorkerOptions.NO_ADDON::equals)) {
                 throw new UserException(
                         "--addons needs real workers, because simulated nodes run no Pods. "
                                 + advice.text(workers.addons()));

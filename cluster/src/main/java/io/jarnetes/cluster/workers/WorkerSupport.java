@@ -30,7 +30,7 @@ public final class WorkerSupport {
     /**
      * Runs until the invocation is stopped.
      *
-     * @param join null in a cluster that kubeadm has made, which gets only the add-ons
+     * @param join null in a cluster that kubeadm has made, which gets only volumes and add-ons
      */
     public static void run(
             Path kubeconfig,
@@ -49,12 +49,15 @@ public final class WorkerSupport {
                         new ServingApprover(client, known, time, log, supervisor);
                 LoadBalancers balancers = new LoadBalancers(client, time, log, supervisor);
                 VolumeProvisioner volumes =
-                        VolumeProvisioner.forWorkers(config, time, log, supervisor)) {
+                        VolumeProvisioner.forWorkers(
+                                config, /* forCourses= */ join == null, time, log, supervisor)) {
             CompletableFuture<?> end = CompletableFuture.anyOf(failed, invocation.stop());
             if (join != null
                     && retry("the cluster", () -> ClusterObjects.install(client, join), end, log)) {
                 log.info("Workers can join");
                 approver.start();
+            }
+            if (!end.isDone()) {
                 volumes.start();
             }
             if (!end.isDone() && wanted.contains(Addon.LOAD_BALANCER)) {

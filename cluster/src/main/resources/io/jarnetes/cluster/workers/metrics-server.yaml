@@ -59,10 +59,19 @@ spec:
     spec:
       serviceAccountName: metrics-server
       priorityClassName: system-cluster-critical
+      # While it doesn't run, no namespace can be deleted. Exercises mostly break the other nodes.
+      tolerations: [{key: node-role.kubernetes.io/control-plane, effect: NoSchedule}]
+      affinity:
+        nodeAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              preference: {matchExpressions: [{key: node-role.kubernetes.io/control-plane, operator: Exists}]}
       containers:
         - name: metrics-server
-          image: registry.k8s.io/metrics-server/metrics-server:v0.8.1@sha256:b2d2efaf5ac3b366ed0f839d2412a2c4279d4fc2a2a733f12c52133faed36c41
+          # Our workers come with this image.
+          image: registry.k8s.io/metrics-server/metrics-server:v0.8.1
           args:
+            # With an emptyDir, a drain would need a further flag.
             - --cert-dir=/tmp
             - --secure-port=10250
             - ${KUBELET_TRUST}
@@ -78,10 +87,7 @@ spec:
           securityContext:
             runAsUser: 1000
             allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
             capabilities: {drop: [ALL]}
-          volumeMounts: [{name: tmp-dir, mountPath: /tmp}]
-      volumes: [{name: tmp-dir, emptyDir: {}}]
 ---
 # metrics-server signs its own certificate.
 apiVersion: apiregistration.k8s.io/v1

@@ -32,11 +32,13 @@ spec:
       priorityClassName: system-node-critical
       hostNetwork: true
       hostPID: true
+      terminationGracePeriodSeconds: 5
       tolerations: [{operator: Exists}]
       containers:
         # Accepts or drops each packet that the kernel puts into its queue.
         - name: kube-network-policies
-          image: registry.k8s.io/networking/kube-network-policies:v0.8.0@sha256:1098ef1f4597f14550654df8a658128d5654e0523dfec3c0660dccf5cc905263
+          # Our workers come with this image.
+          image: registry.k8s.io/networking/kube-network-policies:v0.8.0
           command: [/bin/netpol, --hostname-override=$(NODE), --nfqueue-id=98, "--metrics-bind-address=127.0.0.1:9080"]
           env: [{name: NODE, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}]
           resources: {requests: {cpu: 50m, memory: 30Mi}}

@@ -92,6 +92,20 @@ class EarlierReleaseTest {
     }
 
     @Test
+    void aRuntimeConfigIsNotAPath() throws IOException {
+        write(
+                "jarnetes.properties",
+                """
+                members=1
+                etcd-peer-ports=7
+                kube-apiserver-args=runtime-config=batch/v1=false
+                restart=--kube-apiserver-arg=runtime-config=/home/you/batch/v1=false
+                """);
+        assertThat(Remembered.read(dir).asked().components().args("kube-apiserver"))
+                .containsExactly("runtime-config=batch/v1=false");
+    }
+
+    @Test
     void aDamagedListOfMembersCountsAsMissing() throws IOException {
         write("jarnetes.properties", "members=1\netcd-peer-ports=7\n");
         write("jarnetes.members", "damaged");

@@ -1,6 +1,7 @@
 package io.jarnetes.launcher.cli;
 
 import io.jarnetes.base.Invocation;
+import io.jarnetes.base.KubernetesBuild;
 import io.jarnetes.base.ResourceLines;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +10,8 @@ import java.util.Map;
 public final class VersionCommand extends OwnCommand {
 
     /** The upstream versions whose behaviour we reproduce. */
-    private static final String STANDS_FOR = "Kubernetes v1.36, etcd 3.6 (3.5 compatible)";
+    private static final String STANDS_FOR =
+            "Kubernetes v1." + KubernetesBuild.MINOR + ", etcd 3.6 (3.5 compatible)";
 
     private static final String UNKNOWN = "unknown";
 

@@ -53,7 +53,11 @@ public final class WorkerFlags extends FlagGroup {
                             + " resolves; their serving certificates are approved.");
     private final Flag<List<String>> addons =
             flags.strings(
-                    "addons", List.of(), "Add-ons for real workers: " + Addon.choices() + ".");
+                    "addons",
+                    List.of(),
+                    "Add-ons for real workers, which have network-policy by default: "
+                            + Addon.choices()
+                            + ".");
 
     public WorkerFlags(OwnFlags flags) {
         super(flags);
@@ -68,7 +72,9 @@ public final class WorkerFlags extends FlagGroup {
         int number = OwnCommand.chosen(containers, before.containers());
         WorkerOptions workers =
                 number > 0 ? inDocker(number, others, before) : elsewhere(others, before);
-        return workers.withAddons(Addon.names(OwnCommand.chosen(addons, before.addons())));
+        // A lab passes an empty flag if its variable isn't set.
+        List<String> named = Addon.names(addons.get());
+        return workers.withAddons(named.isEmpty() ? before.addons() : named);
     }
 
     private WorkerOptions inDocker(int number, List<String> others, WorkerOptions before) {

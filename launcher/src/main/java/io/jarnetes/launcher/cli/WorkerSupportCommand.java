@@ -23,7 +23,7 @@ final class WorkerSupportCommand extends OwnCommand {
 
             A component of `up` for real workers. It creates the bootstrap token, roles, CoreDNS and
             add-ons, approves the workers' serving certificates, and provisions volumes.
-            Without --join-dir it provides only the add-ons, for a cluster that kubeadm has made.
+            Without --join-dir it provides only volumes and add-ons, for a cluster that kubeadm has made.
             """;
 
     private final Flag<String> kubeconfig =
@@ -33,7 +33,10 @@ final class WorkerSupportCommand extends OwnCommand {
     private final Flag<List<String>> workers =
             flags.strings("workers", List.of(), "Workers whose serving certificates are approved.");
     private final Flag<List<String>> addons =
-            flags.strings("addons", List.of(), "Add-ons to install; the others are removed.");
+            flags.strings(
+                    "addons",
+                    List.of(),
+                    "Add-ons to install, as for `up`; the others are removed.");
 
     WorkerSupportCommand() {
         super(WorkerLines.SUPPORT, USAGE);

@@ -108,7 +108,7 @@ class FirstStartTest {
                     () ->
                             client.get(address.group(1) + "/api/raft", bearer)
                                     .text(StandardCharsets.UTF_8)
-                                    .contains("\"quorum\":true"));
+                                    .contains("\"status\":\"ok\""));
             assertThat(client.get(address.group(1) + "/api/lessons?lang=zh-TW", bearer).status())
                     .isEqualTo(200);
             assertThat(in(folder, "docker compose logs")).doesNotContain(address.group(2));

@@ -76,6 +76,21 @@ class ImageScriptsTest {
     }
 
     @Test
+    void aFailedDownloadOfKubectlFailsTheBuild() {
+        String output =
+                inTheImage(
+                        """
+                        rm -f /opt/kubectl; curl() { false; }; apt-get() { echo "apt-get $*"; }; export -f curl apt-get
+                        /opt/lab/install-kubectl || echo failed
+                        JARNETES_KUBECTL=debian /opt/lab/install-kubectl && cat /opt/lab/kubectl-note
+                        """);
+
+        assertThat(output)
+                .containsSubsequence(
+                        "set JARNETES_KUBECTL=debian\nfailed", "apt-get install", "older kubectl");
+    }
+
+    @Test
     void theShellHasTheToolsOfTheExams() {
         String output =
                 inTheImage(
@@ -89,7 +104,7 @@ class ImageScriptsTest {
 
         assertThat(output)
                 .contains("__start_kubectl k", "completed: rollout", "VIM - Vi IMproved")
-                .containsAnyOf("Client Version: v1.36.", "it has Debian's older kubectl");
+                .contains("Client Version: v1.37.");
     }
 
     /** Runs the function that a start of {@code up} calls, and then a script. */

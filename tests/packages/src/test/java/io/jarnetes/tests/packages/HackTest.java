@@ -78,7 +78,7 @@ class HackTest {
         }
         assertThat(tools.ok(bin + "/etcd --version")).startsWith("etcd Version: 3.");
         String version = tools.ok(bin + "/kube-apiserver --version");
-        assertThat(version).matches("Kubernetes v1\\.36\\.\\d+\n");
+        assertThat(version).matches("Kubernetes v1\\.37\\.\\d+\n");
         assertThat(tools.ok(bin + "/kube-controller-manager --version")).isEqualTo(version);
         assertThat(tools.ok(bin + "/kube-scheduler --version")).isEqualTo(version);
         assertThat(tools.ok(bin + "/jarnetes version")).startsWith("jarnetes ");

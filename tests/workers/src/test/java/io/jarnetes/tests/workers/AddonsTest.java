@@ -7,7 +7,6 @@ import io.jarnetes.tests.support.Tools;
 import io.jarnetes.tests.support.scenarios.LongTest;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -18,12 +17,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/**
- * Real traffic through each add-on, with {@link AddonImages}.
- *
- * <p>An add-on without its program is skipped. The seed chooses whether {@code hack/test} builds
- * metrics-server or kube-network-policies, and Traefik needs micromamba.
- */
+/** Real traffic through each add-on, of which ingress needs {@link TraefikImage}. */
 @Tag("workers")
 @LongTest
 @ExtendWith(SharedLab.class)
@@ -62,7 +56,7 @@ class AddonsTest {
     private final WorkerLab lab;
     private final Tools host;
     private final WebPods pods;
-    private final List<String> addons = new ArrayList<>(List.of("load-balancer"));
+    private final List<String> addons = new ArrayList<>(List.of("load-balancer", "metrics-server"));
 
     AddonsTest(WorkerLab lab) {
         this.lab = lab;
@@ -72,9 +66,9 @@ class AddonsTest {
 
     @BeforeAll
     void start() {
-        provide("network-policy", "worker-1", "worker-2");
-        provide("metrics-server", "worker-2");
-        provide("ingress", "worker-2");
+        if (TraefikImage.provide(List.of(lab.container("worker-2")))) {
+            addons.add("ingress");
+        }
         // The API server reaches the Pods of worker-2 as with `up --workers`.
         lab.kubectl("cordon", "worker-1");
         for (String name : List.of("one", "two", "guest")) {
@@ -82,10 +76,8 @@ class AddonsTest {
             pods.ok("label --overwrite pod %1$s app=%1$s".formatted(name));
         }
         // They begin now, because the first metrics take half a minute.
-        if (addons.contains("metrics-server")) {
-            autoscale("busy", "while :; do :; done");
-            autoscale("idle", "exec sleep 1d");
-        }
+        autoscale("busy", "while :; do :; done");
+        autoscale("idle", "exec sleep 1d");
         restartWith(String.join(",", addons));
         pods.ok("create service loadbalancer one --tcp=80:8080");
         pods.ok("create service loadbalancer two --tcp=80:8080");
@@ -96,13 +88,7 @@ class AddonsTest {
     void stop() {
         lab.kubectl("uncordon", "worker-1");
         pods.delete();
-        restartWith("");
-    }
-
-    private void provide(String addon, String... workers) {
-        if (AddonImages.provide(addon, Stream.of(workers).map(lab::container).toList())) {
-            addons.add(addon);
-        }
+        restartWith("network-policy");
     }
 
     private void restartWith(String names) {
@@ -111,8 +97,7 @@ class AddonsTest {
                         .formatted(lab.folder(), names));
     }
 
-    private void await(String addon, String workload) {
-        assumeTrue(addons.contains(addon), "hack/test --sample all gets the program of " + addon);
+    private void await(String workload) {
         lab.kubectl("-n", "kube-system", "wait", "--for=create", workload, "--timeout=4m");
         lab.kubectl("-n", "kube-system", "rollout", "status", workload, "--timeout=4m");
     }
@@ -186,8 +171,9 @@ class AddonsTest {
 
     @Test
     @Order(4)
-    void anIngressRoutesOnlyItsHostsAndItsClass() {
-        await("ingress", "deployment/traefik");
+    void ingressesAndGatewaysRouteOnlyTheirHosts() {
+        assumeTrue(addons.contains("ingress"), "Traefik needs micromamba");
+        await("deployment/traefik");
         assertThat(pods.ok("create ingress other --class=nginx --rule=other.test/*=one:80"))
                 .contains("Warning", "nginx", "traefik");
         assertThat(pods.ok("create ingress site --rule=one.test/*=one:80 --rule=two.test/*=two:80"))
@@ -198,12 +184,31 @@ class AddonsTest {
         for (String name : List.of("other.test", "unknown.test")) {
             awaitPage(CURL + "-H 'Host: " + name + "' " + traefik, "404 page not found");
         }
+
+        host.until("kubectl get gatewayclass traefik", text -> text.contains("True"));
+        create(
+                """
+                apiVersion: gateway.networking.k8s.io/v1
+                kind: Gateway
+                metadata: {name: site}
+                spec: {gatewayClassName: traefik, listeners: [{name: http, protocol: HTTP, port: 80}]}
+                ---
+                apiVersion: gateway.networking.k8s.io/v1
+                kind: HTTPRoute
+                metadata: {name: site}
+                spec:
+                  parentRefs: [{name: site}]
+                  hostnames: [route.test]
+                  rules: [{backendRefs: [{name: two, port: 80}]}]
+                """);
+        pods.until("get gateway site -o jsonpath={.status.addresses[0].value}", traefik);
+        awaitPage(CURL + "-H 'Host: route.test' " + traefik, "two");
     }
 
     @Test
     @Order(5)
     void aPolicyAllowsOnlyWhatItNames() {
-        await("network-policy", "daemonset/kube-network-policies");
+        await("daemonset/kube-network-policies");
         String one = pods.address("one") + ":8080";
         awaitPage(fetch("guest", one), "one");
         awaitPage(fetch("guest", "two"), "two");
@@ -235,7 +240,7 @@ class AddonsTest {
     @Test
     @Order(6)
     void realLoadIsMeasuredAndScalesOnlyTheBusyDeployment() {
-        await("metrics-server", "deployment/metrics-server");
+        await("deployment/metrics-server");
         host.until("kubectl top nodes", text -> text.matches("(?s).*-1 +\\d+m.*-2 +\\d+m.*"));
         host.until(pods.kubectl("top pods"), text -> text.matches("(?s).*busy-\\S+ +[1-9]\\d+m.*"));
         pods.until("get deployment busy -o jsonpath={.status.readyReplicas}", "2");
@@ -246,11 +251,11 @@ class AddonsTest {
 
     @Test
     @Order(7)
-    void addonsThatAreNoLongerNamedGoAway() {
+    void addonsThatAreSwitchedOffGoAway() {
         String one = address("service/one");
         lab.kubectl("-n", "kube-system", "delete", "--ignore-not-found", "serviceaccount/traefik");
         lab.kubectl("-n", "kube-system", "create", "serviceaccount", "traefik");
-        restartWith("");
+        restartWith("none");
         String kinds = "apiservices,clusterroles,daemonsets,deployments,ingressclasses,services";
         host.until("kubectl get -A -o name -l jarnetes.io/addon " + kinds, String::isEmpty);
         pods.until("get service one", "<pending>");

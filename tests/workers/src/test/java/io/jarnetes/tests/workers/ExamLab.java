@@ -37,7 +37,7 @@ final class ExamLab implements AutoCloseable {
             """
               node02:
                 extends: {file: %s/11-kubeadm/compose.yaml, service: node-1}
-                command: exam
+                command: exam-node
                 container_name: ${COMPOSE_PROJECT_NAME}-node02
                 hostname: node02
                 dns: 192.0.2.1
@@ -106,7 +106,7 @@ final class ExamLab implements AutoCloseable {
     @Override
     public void close() {
         String log = quoted(Path.of("target/exam.log").toAbsolutePath().toString());
-        String ofNodes = "crictl ps --all; tail -n 100 /var/log/*.log";
+        String ofNodes = "crictl ps --all; tail -n 100 /var/log/exam-*.log; journalctl --lines=200";
         onHost(
                 """
                 {

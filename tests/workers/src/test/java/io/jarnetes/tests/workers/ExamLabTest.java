@@ -1,15 +1,17 @@
 package io.jarnetes.tests.workers;
 
 import static io.jarnetes.tests.workers.ExamLab.UP;
+import static io.jarnetes.tests.workers.WorkerLab.quoted;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.jarnetes.cluster.workers.Addon;
+import io.jarnetes.tests.support.Checkout;
+import io.jarnetes.tests.support.UpstreamPrograms;
 import io.jarnetes.tests.support.scenarios.Scenario;
 import io.jarnetes.tests.support.scenarios.ScenarioTest;
 import io.jarnetes.tests.support.scenarios.Scenarios;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
@@ -30,29 +32,32 @@ class ExamLabTest {
     private static final String BY_NAME =
             "retry kubectl exec deployment/web -- wget -T 2 -qO- web.default.svc.cluster.local";
 
-    /** Scripts that succeed once an add-on works. */
-    private static final Map<String, String> ADDON_CHECKS =
-            Map.of(
-                    "ingress",
-                    """
-                    kubectl create ingress web --rule='/*=web:80' --class=traefik
-                    retry sh -c 'curl -m 2 "$(kubectl get ingress web -o jsonpath={.status..ip})" | grep Hello'
-                    """,
-                    "load-balancer",
-                    """
-                    kubectl expose deployment web --name=outside --port=80 --type=LoadBalancer
-                    retry sh -c 'curl -m 2 "$(kubectl get service outside -o jsonpath={.status..ip})" | grep Hello'
-                    """,
-                    "metrics-server",
-                    "retry kubectl top node controlplane; retry kubectl top node node01",
-                    "network-policy",
-                    """
-                    retry curl -m 2 controlplane:30080
-                    kubectl create -f - <<< '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: none}, spec: {podSelector: {}}}'
-                    retry sh -c 'curl -sSm 2 controlplane:30080 2>&1 | grep "timed out"'
-                    kubectl delete networkpolicy none
-                    retry curl -m 2 controlplane:30080
-                    """);
+    /** Succeeds once the add-ons that are on by default work. */
+    private static final String DEFAULT_ADDONS =
+            """
+            retry kubectl top node controlplane; retry kubectl top node node01
+            retry curl -m 2 controlplane:30080
+            kubectl create -f - <<< '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: none}, spec: {podSelector: {}}}'
+            retry sh -c 'curl -sSm 2 controlplane:30080 2>&1 | grep "timed out"'
+            kubectl delete networkpolicy none
+            retry curl -m 2 controlplane:30080
+            """;
+
+    private static final String INGRESS =
+            """
+            kubectl create ingress web --rule='/*=web:80' --class=traefik
+            retry sh -c 'curl -m 2 "$(kubectl get ingress web -o jsonpath={.status..ip})" | grep Hello'
+            kubectl create ingress other --rule='/*=web:80' --class=nginx 2>&1 | grep 'no IngressClass nginx'
+            """;
+
+    private static final String LOAD_BALANCER =
+            """
+            kubectl expose deployment web --name=outside --port=80 --type=LoadBalancer
+            retry sh -c 'curl -m 2 "$(kubectl get service outside -o jsonpath={.status..ip})" | grep Hello'
+            """;
+
+    private static final String FILES =
+            "/data/mine /etc/kubernetes/mine /mnt/mine /opt/mine /root/mine";
 
     static Stream<Named<ThrowingConsumer<ExamLab>>> journeys() {
         return Scenarios.choose(
@@ -63,7 +68,8 @@ class ExamLabTest {
                         journey("failed-start", ExamLabTest::namesWhatHasFailed),
                         journey("broken-cluster", ExamLabTest::letsIntoABrokenCluster),
                         journey("from-the-host", ExamLabTest::servesTheHost),
-                        journey("addons", ExamLabTest::addsAndRemovesAddons)));
+                        journey("addons", ExamLabTest::addsAndRemovesAddons),
+                        journey("last-release", ExamLabTest::opensTheLabOfTheLastRelease)));
     }
 
     private static Scenario<ThrowingConsumer<ExamLab>> journey(
@@ -81,12 +87,11 @@ class ExamLabTest {
 
     private static void keepsItsDataUntilItsVolumesGo(ExamLab lab) {
         lab.onHost(UP);
-        String files = "/data/mine /etc/kubernetes/mine /mnt/mine /opt/mine /root/mine";
-        lab.inShell(WEB + "touch %1$s; ssh node01 touch %1$s".formatted(files));
+        lab.inShell(WEB + "touch %1$s; ssh node01 touch %1$s".formatted(FILES));
         // `kill` is what a crash of Docker or of its machine does.
         for (String stop : List.of("stop", "kill", "down")) {
             lab.onHost("docker compose " + stop + " && " + UP);
-            assertThat(lab.inShell("ls %1$s; ssh node01 ls %1$s; %2$s".formatted(files, BY_NAME)))
+            assertThat(lab.inShell("ls %1$s; ssh node01 ls %1$s; %2$s".formatted(FILES, BY_NAME)))
                     .as("after %s", stop)
                     .endsWith("/root/mine\nHello\n");
         }
@@ -137,8 +142,8 @@ class ExamLabTest {
                 """);
         assertThat(lab.onHost("docker compose stop && " + UP + " && docker compose logs"))
                 .contains("DNS doesn't answer or a node isn't ready", "The node starts anyway");
-        assertThat(lab.inShell("ssh node01 worker status containerd || true"))
-                .contains("containerd is failing");
+        assertThat(lab.inShell("ssh node01 journalctl --boot --unit=containerd"))
+                .contains("Failed to start");
         String repair =
                 """
                 ssh node01 sed -i /^broken/d /etc/containerd/config.toml
@@ -153,6 +158,14 @@ class ExamLabTest {
     private static void servesTheHost(ExamLab lab) {
         lab.onHost(UP);
         lab.inShell(WEB);
+        String copy =
+                "docker compose cp .env %1$s/mine && docker compose cp %1$s/mine back && cmp .env back";
+        for (String folder :
+                List.of("controlplane:/root", "node01:/opt", "node01:/etc/kubernetes")) {
+            lab.onHost(copy.formatted(folder));
+        }
+        lab.inShell(
+                "grep OFFLINE /root/mine && ssh node01 grep OFFLINE /opt/mine /etc/kubernetes/mine");
         String curl =
                 "curl --silent --fail --noproxy '*' --retry 60 --retry-delay 1 --retry-all-errors ";
         assertThat(lab.onHost(curl + "127.0.0.1:" + lab.nodePort())).isEqualTo("Hello\n");
@@ -178,32 +191,62 @@ class ExamLabTest {
         lab.onHost(load);
         assertThat(lab.inShell("{ crictl images; ssh node01 crictl images; } | grep -c /exam"))
                 .isEqualTo("2\n");
+
+        // Docker would have killed a node that was too slow.
+        assertThat(
+                        lab.onHost(
+                                "docker compose stop &> /dev/null; docker compose ps --all --format '{{.ExitCode}}' controlplane node01"))
+                .isEqualTo("0\n0\n");
     }
 
     private static void addsAndRemovesAddons(ExamLab lab) {
         lab.onHost(UP);
-        List<String> nodes =
-                lab.onHost("docker compose ps -q controlplane node01").lines().toList();
-        Map<String, String> checks = new TreeMap<>(ADDON_CHECKS);
-        checks.keySet()
-                .removeIf(
-                        name -> !name.equals("load-balancer") && !AddonImages.provide(name, nodes));
-        lab.onHost("ADDONS=%s %s".formatted(String.join(",", checks.keySet()), UP));
-        lab.inShell(WEB);
-        checks.values().forEach(lab::inShell);
+        lab.inShell(WEB + DEFAULT_ADDONS);
+        assertThat(lab.inShell("kubectl create ingress early --rule='/early=web:80'"))
+                .contains("Warning", "ADDONS=ingress");
+        boolean ingress =
+                TraefikImage.provide(
+                        lab.onHost("docker compose ps -q controlplane node01").lines().toList());
+        // The second start names none, and keeps them.
+        lab.onHost("ADDONS=%s %s && %2$s".formatted(ingress ? "ingress" : "load-balancer", UP));
+        lab.inShell(LOAD_BALANCER + (ingress ? INGRESS : "") + "retry kubectl top node node01");
         // The rest of what `up` gives its workers would be no default of kubeadm.
         assertThat(lab.inShell("kubectl get storageclasses,daemonsets -A -o name"))
                 .contains("kube-proxy")
-                .doesNotContain("storageclass", "coredns");
+                .doesNotContain("/standard", "coredns");
 
-        lab.onHost(UP);
+        lab.onHost("ADDONS=none " + UP);
         String gone =
                 """
                 kubectl -n kube-system wait --for=delete configmap/jarnetes-addons --timeout=5m
-                kubectl get deployments,services -A
+                kubectl get daemonsets,deployments,services -A
                 """;
         assertThat(lab.inShell(gone))
                 .contains("<pending>")
-                .doesNotContain("metrics-server", "traefik");
+                .doesNotContain("metrics-server", "kube-network-policies", "traefik");
+    }
+
+    private static void opensTheLabOfTheLastRelease(ExamLab lab) {
+        String top = quoted(Checkout.root().toString());
+        assumeTrue(
+                lab.onHost("git -C " + top + " cat-file -t 9010556e || true").equals("commit\n"),
+                "a shallow clone lacks the release");
+        String released = "export COMPOSE_FILE=released.yaml:compose.override.yaml; ";
+        lab.onHost(
+                "%1$s/tests/workers/src/test/testdata/workers/released-lab %1$s %2$s; %3$s"
+                        .formatted(
+                                top, quoted(UpstreamPrograms.folder().toString()), released + UP));
+        String work = WEB + "touch %1$s; ssh node01 touch %1$s".formatted(FILES);
+        lab.onHost(released + "docker compose exec -T controlplane bash -lec " + quoted(work));
+
+        lab.onHost(UP);
+        String moved =
+                """
+                ls %1$s; ssh node01 ls %1$s
+                retry sh -c '! kubectl get nodes,pods -A -o yaml | grep -E "(image|kubeletVersion): .*(1.34.3|1.8.4|3.6.5)"'
+                kubeadm upgrade plan 2>&1 | grep 'Cluster version: 1.37'
+                """;
+        assertThat(lab.inShell(moved.formatted(FILES) + DEFAULT_ADDONS + BY_NAME))
+                .endsWith("Hello\n");
     }
 }

@@ -34,7 +34,8 @@ class StreamClientsTest {
                   cd /tmp; echo hello > page.txt; mkdir sub; echo "<a href=/x>" > sub/index.html
                   httpd; seq 3; touch ready; trap exit TERM; sleep infinity & wait'
                 $k wait --for=condition=Ready pod/web --timeout=5m
-                $k wait --for=jsonpath={.subsets[0].addresses} endpoints/web --timeout=5m
+                $k wait --for=jsonpath={.endpoints[0].conditions.ready}=true endpointslices \\
+                  -l kubernetes.io/service-name=web --timeout=5m
                 $k exec web -- sh -c 'until [ -f /tmp/ready ]; do sleep 0.1; done'
                 """);
     }
@@ -57,7 +58,7 @@ class StreamClientsTest {
                 .strip();
     }
 
-    /** Version 1.29 speaks only SPDY, and 1.36 begins with WebSocket. */
+    /** Version 1.29 speaks only SPDY, and 1.37 begins with WebSocket. */
     @ParameterizedTest
     @ValueSource(strings = {"kubectl-1.29", "kubectl"})
     void kubectlRunsCopiesAndForwards(String peer, WorkerLab lab, @TempDir Path dir) {

@@ -103,7 +103,7 @@ class UpWorkersTest {
                 .containsPattern("worker-1 +ok ")
                 .containsPattern("worker-2 +ok ")
                 .doesNotContain("simulated");
-        assertThat(run(new LogsCommand(), "worker")).contains("worker-2 | kubelet: ");
+        assertThat(run(new LogsCommand(), "worker")).containsPattern("worker-2 \\| .* kubelet\\[");
     }
 
     private void anonymousClientsReadOnlyClusterInfo() {

@@ -82,13 +82,13 @@ class WorkerFailuresTest {
 
     @Test
     void aKubeletThatHangsFailsOnlyItsOwnRequests() {
-        onWorker("kill -STOP $(< /run/worker/kubelet.pid)");
+        onWorker("systemctl kill --signal=STOP kubelet");
         try {
             var hanging = CompletableFuture.supplyAsync(() -> failure("exec victim -- true"));
             assertThat(pods.ok("exec bystander -- hostname")).isEqualTo("bystander\n");
             assertThat(hanging.join()).contains("error dialing backend", "timeout");
         } finally {
-            onWorker("kill -CONT $(< /run/worker/kubelet.pid)");
+            onWorker("systemctl kill --signal=CONT kubelet");
         }
     }
 

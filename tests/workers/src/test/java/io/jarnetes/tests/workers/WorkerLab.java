@@ -25,6 +25,7 @@ public final class WorkerLab implements AutoCloseable {
     private static final String VARIABLES =
             """
             OFFLINE=true
+            REGISTRY_MIRROR=http://127.0.0.1:5000
             APISERVER_PORT=%d
             ETCD_1_PORT=%d
             ETCD_2_PORT=%d

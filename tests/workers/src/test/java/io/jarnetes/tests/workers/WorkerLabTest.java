@@ -47,6 +47,20 @@ class WorkerLabTest {
     }
 
     @Test
+    void aPullThatCantSucceedKeepsNoOtherPodFromItsImage() {
+        WebPods own = WebPods.in(lab, "offline");
+        own.create("always", "worker-2", WorkerLab.BUSYBOX, "imagePullPolicy: Always");
+        own.until("get events", "Pulling");
+        own.create("loaded", "worker-2");
+        own.ok("wait --for=condition=Ready pod/loaded --timeout=5m");
+        assertThat(own.ok("get events --field-selector=involvedObject.name=loaded"))
+                .doesNotContain("Pulling");
+        assertThat(own.ok("get --raw /api/v1/nodes/worker-2/proxy/configz"))
+                .contains("\"NeverVerify\"");
+        own.delete();
+    }
+
+    @Test
     void aPodReachesItselfThroughItsService() {
         pods.until("exec second -- timeout 5 wget -qO- http://second.lab", "second\n");
     }
@@ -124,8 +138,9 @@ class WorkerLabTest {
     void anOfflineLabHasNoWayOut() {
         for (String service : new String[] {"network", "worker-1", "worker-2"}) {
             assertThat(lab.compose("exec -T " + service + " ip route"))
-                    .contains("unreachable 10.200.0.0/16")
-                    .doesNotContain("default");
+                    .contains("unreachable 10.200.0.0/16");
+            assertThat(lab.compose("exec -T " + service + " ip route get 192.0.2.1 || true"))
+                    .contains("unreachable");
         }
     }
 
@@ -167,7 +182,7 @@ class WorkerLabTest {
         Tools host = lab.tools();
         String image = lab.folder().getFileName() + "-local:1";
         lab.compose(
-                "exec -T worker-1 tar -xOf /opt/worker/images.tar busybox.tar"
+                "exec -T worker-1 tar -xOf /usr/local/lib/worker/images.tar busybox.tar"
                         + " | docker import --change 'ENV FROM=host' - "
                         + image);
         try {
@@ -191,7 +206,10 @@ class WorkerLabTest {
         pods.awaitReady();
     }
 
-    /** The registry is a web server with files. containerd asks one on loopback without TLS. */
+    /**
+     * The registry is a web server with files, and also the lab's mirror. containerd asks one on
+     * loopback without TLS.
+     */
     @Test
     void anImageIsPulledFromARegistry() {
         String registry = "docker exec -i " + lab.container("worker-1") + " bash";
@@ -199,6 +217,7 @@ class WorkerLabTest {
         try {
             pods.create("pulled", "worker-1", "127.0.0.1:5000/web:1.0", "imagePullPolicy: Always");
             pods.until("get events --field-selector reason=Pulled", "Successfully pulled image");
+            pods.create("mirrored", "worker-1", "web:1.0", "imagePullPolicy: Always");
             pods.awaitReady();
         } finally {
             lab.compose("exec -T worker-1 kill " + pid);
