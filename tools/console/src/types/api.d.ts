@@ -4,6 +4,8 @@ declare namespace Api {
     source: { kind: "up" | "etcd" | "snapshot"; name: string };
     readOnly: boolean;
     command: string;
+    /** What a new shell needs before the commands; empty if nothing. */
+    connect: string;
     salvage: string[];
     /** The command that continues the cluster's challenge; empty if it has none. */
     challenge: string;
@@ -17,12 +19,23 @@ declare namespace Api {
     mayBeOutdated: boolean;
     mayBeDeleted: boolean;
   }
-  interface Finding extends Commands {
+  interface Finding {
+    commands: string[];
     cause: string;
     effects: string[];
   }
+  type Verdict = "ok" | "electing" | "no-quorum" | "away" | "unreadable";
+
+  interface Fault {
+    member: string;
+    fault: "stopped" | "killed" | "paused" | "cut" | "slow";
+  }
+
   interface State {
-    status: "loading" | "ok" | "no-quorum" | "unreachable";
+    status: "loading" | Verdict;
+    faults: Fault[];
+    /** Differs for a new cluster. */
+    cluster: string;
     message: string | null;
     revision: number;
     compacted: number;
@@ -30,10 +43,6 @@ declare namespace Api {
     keys: number;
     epoch: number;
     caughtUp: boolean;
-  }
-  /** Lines that do the same as the request, quoted for the shell, the best first. */
-  interface Commands {
-    commands: string[];
   }
 
   interface Entry {
@@ -46,10 +55,11 @@ declare namespace Api {
     leased: boolean;
     salvage: Marks | null;
   }
-  interface Tree extends Commands {
+  interface Tree {
     count: number;
     entries: Entry[];
     next: string | null;
+    deletedMatch: boolean;
   }
   interface Ref {
     kind: string;
@@ -57,16 +67,19 @@ declare namespace Api {
     name: string;
     uid: string;
   }
-  interface Content extends Commands {
+  interface Content {
     masked: boolean;
     truncated: boolean;
     problem?: string | null;
+    /** Whether only the console still has it. */
+    compacted?: boolean;
   }
   interface Value extends Content {
     revision: number;
     created: number;
     version: number;
     deletedAt: number | null;
+    secret: boolean;
     salvage: Marks | null;
     bytes: number;
     format: "JSON" | "protobuf" | "text" | "binary" | "unknown";
@@ -84,7 +97,7 @@ declare namespace Api {
     to: number;
     lines: { op: " " | "+" | "-" | "@"; text: string }[];
   }
-  interface History extends Commands {
+  interface History {
     writes: Write[];
     compacted: number;
     complete: boolean;
@@ -102,6 +115,7 @@ declare namespace Api {
     author: {
       lane: Lane;
       name: string;
+      caller: string;
       evidence: "request" | "object" | "rule" | "none";
       inferred: boolean;
     };
@@ -117,7 +131,7 @@ declare namespace Api {
     from: number;
     others: number;
   }
-  interface Ripple extends Commands {
+  interface Ripple {
     writes: Write[];
     noise: number;
     omitted: number;
@@ -170,16 +184,20 @@ declare namespace Api {
     command: string;
     enabled: boolean;
   }
-  interface Member {
+  /** A member in the picture. */
+  interface Drawn {
     name: string;
-    id: string;
-    endpoint: string;
-    state: "running" | "paused" | "stopped" | "killed" | "starting" | "unreachable";
+    state: "running" | "paused" | "stopping" | "stopped" | "killed" | "starting" | "unreachable";
     cut: boolean;
-    delayMillis: number;
-    error: string | null;
     role: Role | null;
     term: number | null;
+  }
+
+  interface Member extends Drawn {
+    id: string;
+    endpoint: string;
+    delayMillis: number;
+    error: string | null;
     lastIndex: number | null;
     commit: number | null;
     applied: number | null;
@@ -189,7 +207,7 @@ declare namespace Api {
   interface Raft {
     now: number;
     leader: string | null;
-    quorum: boolean;
+    status: Verdict;
     majority: number;
     inProcess: boolean;
     unavailable: "snapshot" | null;
@@ -202,6 +220,10 @@ declare namespace Api {
     index: number;
     entries: number;
     reject: boolean;
+    /** Whether it is a heartbeat, or belongs to a read. */
+    routine: boolean;
+    /** Whether it hasn't arrived; never true of a routine one. */
+    lost: boolean;
   }
   type RaftEvent = { seq: number; at: number; member: string } & (
     | { type: "role"; role: Role; term: number; leader: string | null }
@@ -213,6 +235,8 @@ declare namespace Api {
     | { type: "apply"; index: number }
     | { type: "fault"; action: ActionName }
   );
+
+  type ReplayStep = RaftEvent & { members: Drawn[] };
 
   interface Block {
     tag: "block";
@@ -227,6 +251,7 @@ declare namespace Api {
     href?: string;
     start?: number;
     lesson?: string;
+    section?: string;
     lang?: string;
   }
   type Node = string | Block | Element;
@@ -271,19 +296,21 @@ declare namespace Api {
   interface Routes {
     session: { proof: string };
     info: Info;
-    findings: { findings: Finding[] };
+    findings: { findings: Finding[]; faults: Fault[] };
     "registry/tree": Tree;
     "registry/object": Value;
     "registry/raw": Raw;
     "registry/history": History;
     "registry/diff": Diff;
-    "registry/usage": Commands & { usage: Usage | null; percent: number | null; large: boolean };
+    "registry/command": { command: string | null; compacted: boolean };
+    "registry/usage": { usage: Usage | null; percent: number | null; large: boolean };
     ripple: Ripple;
     "ripple/starts": { writes: Start[] };
     way: Way;
     raft: Raft;
     "raft/action": { command: string };
     "raft/events": { next: number; skipped: number; events: RaftEvent[] };
+    "raft/replay": { steps: ReplayStep[] };
     challenge: Challenge;
     /** The explanation and the next challenge's command come only while all goals are met. */
     "challenge/goals": { goals: Goal[]; explanation?: Node[]; next?: string };

@@ -1,6 +1,7 @@
 import { after, describe } from "node:test";
 import { access } from "./access.js";
 import { challenge } from "./challenge.js";
+import { commands } from "./commands.js";
 import { findings } from "./findings.js";
 import { lessons } from "./lessons.js";
 import { raft } from "./raft.js";
@@ -15,7 +16,17 @@ const workshop = await openWorkshop();
 // The faults of etcd come last.
 describe("the console in Chromium", () => {
   after(workshop.close);
-  for (const scenarios of [ripple, registry, lessons, shell, access, standalone, raft, findings])
+  for (const scenarios of [
+    ripple,
+    commands,
+    registry,
+    lessons,
+    shell,
+    access,
+    standalone,
+    raft,
+    findings,
+  ])
     scenarios(workshop);
   challenge(workshop);
 });

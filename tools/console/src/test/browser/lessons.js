@@ -25,6 +25,43 @@ export function lessons(workshop) {
     assert.ok(await page.locator(".scroll:has(.lesson)").evaluate((pane) => pane.scrollTop > 0));
   });
 
+  scenario("A pass stays, but belongs to its cluster", async (openGuest) => {
+    const selector = '.block:has-text("etcdctl put foo again")';
+    await cluster.put("foo", "undone");
+    await tab.press("Check this step", await tab.see(selector));
+    await page.waitForFunction(() => !document.body.textContent?.includes("Looking at the"));
+    await page.reload();
+    await tab.see(`${selector} .check`, "Passed earlier");
+
+    const guest = await openGuest(
+      workshop.browser,
+      `${cluster.address}#/lessons?id=01-first-keys`,
+      {
+        storageState: await page.context().storageState(),
+      },
+    );
+    await guest.see(".check", "Passed earlier");
+    const state = { status: "ok", cluster: "new", faults: [] };
+    await guest.page.route("**/api/events*", (route) =>
+      route.fulfill({
+        contentType: "text/event-stream",
+        body: `event: state\ndata: ${JSON.stringify(state)}\n\n`,
+      }),
+    );
+    await guest.page.reload();
+    assert.equal(await (await guest.see(`${selector} .check`)).innerText(), "Check this step");
+  });
+
+  scenario("A link leads to its section, and an error can be read to its end", async () => {
+    await tab.visit("lessons", { id: "10-reading-registry" });
+    const error = await tab.see(".terminal pre", "was deleted at revision");
+    assert.ok(await error.evaluate((pre) => pre.scrollWidth <= pre.clientWidth));
+    await tab.click(".lesson a", /^challenges$/);
+    await tab.see(".lesson h1", "Labs");
+    const box = await (await tab.see(".lesson h2", "Challenges")).boundingBox();
+    assert.ok(box && box.y < 720);
+  });
+
   scenario("Every lesson opens in both languages", async () => {
     for (const [lang, goal] of Object.entries({ "zh-TW": "目標", en: "Goal" })) {
       await tab.visit("lessons", { lang });

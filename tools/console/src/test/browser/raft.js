@@ -68,6 +68,60 @@ export function raft(workshop) {
     await tab.see(".disc", `${name}Killed`);
   });
 
+  scenario("A replay shows a leader that hands over, and then stops", async () => {
+    await tab.visit("raft");
+    const name = await tab.whoIs("Leader");
+    await tab.visit("lessons");
+    await cluster.shell(`jarnetes member stop ${name}`);
+    await tab.visit("raft");
+    await tab.click(".journal a", `${name}: Stop`);
+    await tab.see(".verdict", "Now:");
+    await tab.see(".members .notice", "as they are now");
+    await tab.click(".replay .row", "MsgTimeoutNow");
+    await tab.see(".packet.good", /^TimeoutNow$/);
+    await tab.see(".disc", `${name}Stopping`);
+    await tab.click("a", "Back to live");
+    await mend();
+  });
+
+  scenario("A fault and its repair show at once, and move no button", async () => {
+    await page.setViewportSize({ width: 1024, height: 720 });
+    await tab.visit("raft");
+    const name = await tab.whoIs("Follower");
+    // No examination ends, so the header can't have it from one.
+    await page.route("**/api/findings", () => {});
+    const places = () =>
+      page
+        .locator("[data-slot=cut]")
+        .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
+    const before = await places();
+    await tab.member(name).getByRole("button", { name: "Cut off" }).dblclick({ delay: 300 });
+    await tab.see(".root-cause", `${name}: Cut off`);
+    await tab.press("Slow down", tab.member(name));
+    await tab.member(name).getByRole("button", { name: "Kill" }).dblclick();
+    await seeBadge(name, "Killed");
+    await seeBadge(name, "Cut off");
+    await tab.press("Pause", tab.member(await tab.whoIs("Leader")));
+    await tab.see(".status", "No quorum");
+    await tab.see(".root-cause", "Problems: 2");
+    assert.deepEqual(await places(), before);
+    await mend();
+    await tab.seeNo(".root-cause");
+    await page.unroute("**/api/findings");
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await page.reload();
+  });
+
+  scenario("While no member runs, the header and the view say that etcd is away", async () => {
+    await cluster.shell("jarnetes member stop etcd-1 etcd-2 etcd-3");
+    assert.equal((await tab.ask("raft")).status, "away");
+    await page.reload();
+    assert.equal(await (await tab.see(".status:has(.bad, .good)")).innerText(), "etcd is away");
+    await tab.see(".verdict", "etcd is away");
+    await mend();
+    await tab.see(".status", "Live");
+  });
+
   scenario("Without quorum the page says so and still reads, until all is mended", async () => {
     await tab.visit("raft");
     await tab.press("Stop", tab.member("etcd-1"));
@@ -87,5 +141,32 @@ export function raft(workshop) {
     await tab.visit("registry");
     await cluster.shell("for try in 1 2 3 4 5; do etcdctl put mended yes && break; done");
     await tab.see(".tree a", "mended");
+  });
+
+  scenario("In no replay does a member act while it is stopped, or on a lost message", async () => {
+    const { events } = await tab.ask("raft/events");
+    const faults = events.filter(({ type }) => type === "fault");
+    assert.ok(faults.length > 10);
+    for (const { seq } of faults) checkReplay((await tab.ask("raft/replay", `start=${seq}`)).steps);
+  });
+}
+
+/** @param {Api.ReplayStep[]} steps */
+function checkReplay(steps) {
+  assert.ok(steps.length > 0);
+  steps.forEach((step, at) => {
+    if (step.type === "fault") return;
+    const shown = JSON.stringify(step);
+    const actor = step.members.find(({ name }) => name === step.member);
+    assert.match(actor?.state ?? "", /^(running|stopping)$/, shown);
+    if (step.type !== "vote" || step.candidate === step.member) return;
+    const requests = steps
+      .slice(0, at)
+      .flatMap((earlier) => (earlier.type === "message" ? [earlier] : []))
+      .filter(
+        ({ message, to, term }) =>
+          message === "MsgVote" && to === step.member && term === step.term,
+      );
+    assert.ok(requests.length === 0 || requests.some(({ lost }) => !lost), shown);
   });
 }

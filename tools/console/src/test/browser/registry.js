@@ -38,7 +38,7 @@ export function registry(workshop) {
       .locator(".usage-bar span")
       .evaluateAll((parts) => parts.map((part) => part.getBoundingClientRect().width));
     assert.equal(Math.round(Number(history) / Number(current)), 2);
-    await tab.see(".usage code", "registry du");
+    await tab.see(".command-bar", "registry du");
     await row.press("Enter");
     await tab.see(".tree a", "<img src=x");
     await page.locator("[aria-label=Namespaces] a").last().press("ArrowDown");
@@ -55,6 +55,12 @@ export function registry(workshop) {
     await tab.press("More keys");
     await tab.see(".tree a", "000149");
     await tab.seeNo(".tree a", "000099");
+    await tab.visit("lessons");
+    await tab.visit("registry", { key: "many/000120" });
+    await tab.see(".tree a[aria-current=true]", "000120");
+    await tab.press("Previous keys");
+    await tab.see(".tree a", "000000");
+
     await page.getByRole("searchbox").fill("MANY 00014");
     await tab.see(".panel-foot", /Keys: 11\D/);
     await page.getByRole("searchbox").press("ArrowDown");
@@ -87,7 +93,11 @@ export function registry(workshop) {
     await cluster.etcd("kv/deleterange", { key: base64("sky") });
     await tab.see(".badge", "Deleted at");
     await tab.seeNo(".tree a", "sky");
-    await page.getByLabel("Show deleted keys").check();
+    await tab.see(".facts", /Written by.*Deleted by/);
+    await page.getByRole("searchbox").fill("sky");
+    await tab.see(".empty", "Only deleted keys match");
+    await tab.click(".empty a", "Show deleted keys");
+    await page.getByRole("searchbox").fill("");
     await tab.see(".tree del", "sky");
     await slider.fill(String(blue));
     await tab.see(".code", "blue");
@@ -135,6 +145,21 @@ export function registry(workshop) {
     await cluster.shell("kubectl create secret generic other --from-literal=word=swordfish");
     await tab.click(".tree a", "other");
     await tab.see(".notice", "is masked");
+  });
+
+  scenario("A Secret that isn't encrypted says so", async () => {
+    const key = "/registry/secrets/default/plain";
+    const metadata = { name: "plain", namespace: "default" };
+    await cluster.put(
+      key,
+      JSON.stringify({ apiVersion: "v1", kind: "Secret", metadata, type: "in-clear" }),
+    );
+    await tab.visit("registry", { key, tab: "raw" });
+    await tab.see(".badge", "Not encrypted in etcd");
+    await tab.see(".notice", "Anybody who can read etcd");
+    await tab.see(".caption", "Whoever reads etcd gets them all");
+    await tab.press("Reveal");
+    await tab.see(".hex", "apiVersion");
   });
 
   scenario("Hostile keys and values stay text, in the page and in the shell", async () => {

@@ -63,7 +63,7 @@ export function standalone(workshop) {
     await guest.see(".notice", /Unreadable: \d+ of/);
     await guest.see(".tree .badge", "may be outdated");
     await guest.see(".panel-head .badge", "may have been deleted");
-    await guest.see(".command-bar", "--snapshot=bad.db --salvage");
+    await guest.see(".command-bar", "/bad.db --salvage");
     await stop();
     const kubectl = await cluster.shell("jarnetes open bad.db --salvage -- kubectl get ns 2>&1");
     assert.match(kubectl, /Warning: \d+ salvaged namespaces marked "may be outdated"/);

@@ -152,6 +152,28 @@ export class Tab {
     return this.page.evaluate(() => navigator.clipboard.readText());
   }
 
+  /** The command at the bottom, once it is that of the present address; empty if there is none. */
+  async command() {
+    await this.page.evaluate(() => new Promise(requestAnimationFrame));
+    const bar = await this.see(".command-bar[aria-busy=false]");
+    return (await bar.locator("code").allTextContents()).join("");
+  }
+
+  /**
+   * Calls the console's server, as the page does.
+   *
+   * @template {keyof Api.Routes} P
+   * @param {P} path
+   * @param {string} [query]
+   * @returns {Promise<Api.Routes[P]>}
+   */
+  ask(path, query = "") {
+    return this.page.evaluate(async (target) => {
+      const headers = { "X-Console-Proof": localStorage.getItem("proof") ?? "" };
+      return (await fetch(`/api/${target}`, { headers })).json();
+    }, `${path}?${query}`);
+  }
+
   /** @param {string} name */
   member(name) {
     return this.page.getByRole("article", { name });

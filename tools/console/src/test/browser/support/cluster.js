@@ -13,6 +13,7 @@ const JARNETES = JARNETES_RUNTIME
   ? join(JARNETES_RUNTIME, "bin/jarnetes")
   : fileURLToPath(new URL("../../../../../../hack/run", import.meta.url));
 
+const VARIABLES = /^(ETCD|KUBECONFIG|JARNETES_(DATA|CHALLENGES|ETCDCTL))/;
 const PATIENT = { ETCDCTL_DIAL_TIMEOUT: "60s", ETCDCTL_COMMAND_TIMEOUT: "60s" };
 
 /** @param {string | Buffer} bytes */
@@ -24,11 +25,7 @@ export class Cluster {
   /** The console's, with its token. */
   address = "";
   /** Without the variables that would lead to the user's own cluster. */
-  #env = Object.fromEntries(
-    Object.entries(process.env).filter(
-      ([name]) => !/^(ETCD|KUBECONFIG|JARNETES_(DATA|CHALLENGES))/.test(name),
-    ),
-  );
+  #env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !VARIABLES.test(name)));
   #agent = new https.Agent();
   /** @type {(() => Promise<unknown>)[]} */
   #stops = [];
@@ -94,6 +91,34 @@ export class Cluster {
       "-ec",
       `jarnetes() { "$JARNETES" "$@"; }; etcdctl() { jarnetes etcdctl "$@"; }; ${line}`,
     );
+  }
+
+  /**
+   * Runs lines in a shell that has none of the cluster's variables, in another folder.
+   *
+   * @param {string} lines
+   * @param {RegExp} [until] ends a command that watches, once it has printed this
+   */
+  async newShell(lines, until) {
+    const env = Object.entries(this.#env).filter(([name]) => !VARIABLES.test(name));
+    const script = `jarnetes() { "$JARNETES" "$@"; }\n${lines}`;
+    const child = spawn("bash", ["-c", script], {
+      cwd: tmpdir(),
+      env: { ...Object.fromEntries(env), ...PATIENT, JARNETES },
+      detached: true,
+      timeout: 90_000,
+    });
+    let output = "";
+    /** @param {Buffer} chunk */
+    const take = (chunk) => {
+      const waiting = !until?.test(output);
+      output += chunk;
+      if (waiting && until?.test(output)) process.kill(-Number(child.pid));
+    };
+    child.stdout.on("data", take);
+    child.stderr.on("data", take);
+    await once(child, "close");
+    return output;
   }
 
   /**

@@ -64,7 +64,7 @@ public final class EtcdMembers implements AutoCloseable {
                 .toList();
     }
 
-    /** A member whose start has failed was never told that it stops. */
+    /** A member whose program has never run is still waiting to start. */
     private static MemberState state(MemberState own, ComponentStatus status) {
         return own.run() == MemberState.Run.STARTING
                         && status.state() != ComponentStatus.State.RUNNING
@@ -109,7 +109,13 @@ public final class EtcdMembers implements AutoCloseable {
 
             @Override
             public int run(Invocation invocation) throws Exception {
-                return new EtcdProgram(runtime().probedBy(probe), new EtcdExtras()).run(invocation);
+                try {
+                    return new EtcdProgram(runtime().probedBy(probe), new EtcdExtras())
+                            .run(invocation);
+                } finally {
+                    // A member whose start fails doesn't report its end.
+                    probe.stopping();
+                }
             }
         };
     }

@@ -2,7 +2,6 @@ package io.jarnetes.cluster.control;
 
 import io.jarnetes.base.probe.MemberAction;
 import io.jarnetes.base.probe.MemberState;
-import io.jarnetes.base.probe.ProbeEvent;
 import io.jarnetes.cluster.components.Components;
 import io.jarnetes.cluster.components.EtcdMembers;
 import io.jarnetes.cluster.components.Switches;
@@ -111,12 +110,7 @@ public final class Control {
     private void act(MemberAction action, List<String> names, Consumer<String> user) {
         List<String> all = names.isEmpty() ? List.of("") : names;
         all.forEach(name -> check(action, name));
-        for (String name : all) {
-            if (name.isEmpty() || members.probe(name).isPresent()) {
-                members.tap().emit(new ProbeEvent.Fault(System.nanoTime(), name, action));
-            }
-            apply(action, name, user);
-        }
+        all.forEach(name -> apply(action, name, user));
     }
 
     private void check(MemberAction action, String name) {

@@ -8,10 +8,10 @@ import io.jarnetes.cluster.spec.ClusterSpec;
 import io.jarnetes.cluster.state.ClusterState;
 import io.jarnetes.cluster.text.Hosts;
 import io.jarnetes.cluster.text.RecordJson;
+import io.jarnetes.cluster.text.ShellSyntax;
 import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.net.client.UrlClient;
 import io.jarnetes.net.client.WholeResponse;
-import io.jarnetes.text.Shell;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -55,7 +55,8 @@ public final class ControlClient {
         if (host == null) {
             throw new UserException(
                     "the control plane on %s runs in a container: use the tools shell, or `docker exec CONTAINER jarnetes %s %s`"
-                            .formatted(dir, command, Shell.line(invocation.args())));
+                            .formatted(
+                                    dir, command, ShellSyntax.current().line(invocation.args())));
         }
         return new ControlClient(host, state.access(), invocation.stop());
     }

@@ -1,5 +1,6 @@
 package io.jarnetes.cluster.state;
 
+import io.jarnetes.base.probe.Consensus;
 import io.jarnetes.etcd.storage.membership.Member;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,7 @@ public record MemberList(long clusterId, long index, List<Member> members, Set<L
 
     /** Whether {@code count} of the voters are enough to elect a leader and commit writes. */
     public static boolean isQuorum(long count, long voters) {
-        return 2 * count > voters;
+        return Consensus.isQuorum(count, voters);
     }
 
     public boolean isEmpty() {

@@ -3,10 +3,12 @@ package io.jarnetes.cluster.up;
 import io.jarnetes.cluster.components.EtcdAccess;
 import io.jarnetes.cluster.directory.DataDirectory;
 import io.jarnetes.cluster.spec.Host;
+import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.etcd.ctl.etcdctl.session.UpVariables;
 import io.jarnetes.os.UserShell;
 import io.jarnetes.pki.PkiDirectory;
 import io.jarnetes.text.Shell;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -117,5 +119,14 @@ public final class EnvFile {
 
     private static void line(StringBuilder text, String name, String word) {
         text.append("export ").append(name).append('=').append(word).append('\n');
+    }
+
+    /** kubectl splits KUBECONFIG into several files, and nothing escapes the separator. */
+    public static void requireUsable(Path dir) {
+        if (dir.toString().contains(File.pathSeparator)) {
+            throw new UserException(
+                    "%s has a \"%s\", which neither KUBECONFIG nor the PATH allows; rename it, or choose another --data-dir"
+                            .formatted(dir, File.pathSeparator));
+        }
     }
 }

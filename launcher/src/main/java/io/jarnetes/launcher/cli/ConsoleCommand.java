@@ -2,7 +2,6 @@ package io.jarnetes.launcher.cli;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.backup.files.Backup;
-import io.jarnetes.backup.writes.Requests;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.base.flags.Flag;
 import io.jarnetes.base.log.KlogLog;
@@ -73,7 +72,10 @@ public final class ConsoleCommand extends OwnCommand {
             EtcdAccess found = source.find(invocation.env());
             found.etcd().checkFiles();
             StoredValues values = found.values();
-            serve(invocation, found.etcd(), () -> source.forConsole(found, values));
+            serve(
+                    invocation,
+                    found.etcd(),
+                    () -> source.forConsole(found, values, invocation.env()));
         }
         return 0;
     }
@@ -82,9 +84,9 @@ public final class ConsoleCommand extends OwnCommand {
      * @param etcd null for a snapshot file
      */
     static List<Feature> features(Source store, @Nullable ClientConfig etcd, ConsoleConfig config) {
+        ClusterViews cluster = new ClusterViews(etcd, store, null, config);
         return List.of(
-                new ClusterViews(etcd, store.values(), null, config),
-                new StoreViews(store, config, Requests.NONE, Map.of(ChallengeView.INFO, "")));
+                cluster, new StoreViews(store, config, cluster, Map.of(ChallengeView.INFO, "")));
     }
 
     private void serve(Invocation invocation, @Nullable ClientConfig etcd, Supplier<Source> store) {

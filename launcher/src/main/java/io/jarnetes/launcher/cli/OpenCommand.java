@@ -100,7 +100,9 @@ public final class OpenCommand extends OwnCommand {
         if (words.size() > 1) {
             throw new UserException(
                     "`open` takes one backup; put -- before a command, as in `jarnetes open %s -- %s`"
-                            .formatted(words.getFirst(), words.get(1)));
+                            .formatted(
+                                    ShellSyntax.current().quoted(words.getFirst()),
+                                    ShellSyntax.current().quoted(words.get(1))));
         }
         if (words.contains("") || words.isEmpty() && !revision.changed() && !source.isNamed()) {
             throw new UserException(
@@ -157,7 +159,7 @@ public final class OpenCommand extends OwnCommand {
                                 String.join(",", found.etcd().endpoints()),
                                 copy,
                                 values,
-                                () -> source.forConsole(found, values)));
+                                () -> source.forConsole(found, values, invocation.env())));
             }
         }
 

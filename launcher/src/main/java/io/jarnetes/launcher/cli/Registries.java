@@ -54,8 +54,15 @@ public final class Registries implements AutoCloseable {
         } else if (main == null) {
             EtcdAccess found = source.find(invocation.env());
             running = found;
-            KeyReader etcd = new KeyReader(found.etcd());
+            KeyReader etcd = KeyReader.evenWithoutQuorum(found.etcd());
             closers.add(etcd::close);
+            etcd.unconfirmed()
+                    .ifPresent(member ->
+                            invocation
+                                    .err()
+                                    .printf(
+                                            "Warning: etcd has no leader, so this is what the member at %s knows; it may lack the latest writes%n",
+                                            member));
             main = add(etcd, found.values());
         }
         return main;

@@ -27,6 +27,7 @@ import io.jarnetes.cluster.keys.OverwrittenValues;
 import io.jarnetes.cluster.keys.UnreadableValues;
 import io.jarnetes.cluster.observe.Observer;
 import io.jarnetes.cluster.text.CommandName;
+import io.jarnetes.cluster.text.ShellSyntax;
 import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.etcd.access.reader.Pair;
 import io.jarnetes.etcd.access.reader.ReadException;
@@ -243,7 +244,7 @@ public final class RegistryCommand extends OwnCommand {
         } else if (words.isEmpty()) {
             throw new UserException(
                     "`registry ls` needs a type with --namespace: `jarnetes registry ls pods -n %s`"
-                            .formatted(namespace.get()));
+                            .formatted(ShellSyntax.current().quoted(namespace.get())));
         } else {
             out.keys(new Listing(registry).keys(words.getFirst(), namespace.get()));
         }

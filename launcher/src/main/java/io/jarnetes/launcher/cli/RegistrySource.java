@@ -14,8 +14,11 @@ import io.jarnetes.base.flags.Flag;
 import io.jarnetes.challenges.files.ChallengePolicy;
 import io.jarnetes.cluster.components.EtcdAccess;
 import io.jarnetes.cluster.directory.DirectoryLock;
+import io.jarnetes.cluster.directory.Prompt;
 import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.cluster.directory.Swap;
+import io.jarnetes.cluster.text.CommandName;
+import io.jarnetes.cluster.text.ShellSyntax;
 import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.console.Source;
 import io.jarnetes.etcd.access.client.ClientConfig;
@@ -177,8 +180,16 @@ public final class RegistrySource extends FlagGroup {
     }
 
     /** What the console shows of a running etcd. */
-    Source forConsole(EtcdAccess found, StoredValues values) {
-        return Source.etcd(found.etcd(), values, registryFlags(), etcdctlFlags());
+    Source forConsole(EtcdAccess found, StoredValues values, Map<String, String> env) {
+        String connect =
+                isElsewhere(env)
+                        ? ""
+                        : Prompt.inAnyFolder(
+                                        OwnFlags.directory(dataDir),
+                                        CommandName.of(env),
+                                        ShellSyntax.current())
+                                .connect();
+        return Source.etcd(found.etcd(), values, registryFlags(), etcdctlFlags(), connect);
     }
 
     /** What the console shows of the backup that was opened at this path. */
@@ -188,7 +199,10 @@ public final class RegistrySource extends FlagGroup {
 
     /** The given flags that lead etcdctl to the same etcd, without the password. */
     private List<String> etcdctlFlags() {
-        List<String> words = repeated(List.of(authorities, certificate, key, skipVerify));
+        List<String> words = files(List.of(authorities, certificate, key));
+        if (skipVerify.get()) {
+            words.add("--" + skipVerify.name());
+        }
         if (endpoints.changed()) {
             words.addFirst("--endpoints=" + String.join(",", endpoints.get()));
         }
@@ -201,7 +215,7 @@ public final class RegistrySource extends FlagGroup {
     /** The same for {@code jarnetes registry}. */
     private List<String> registryFlags() {
         List<String> words = etcdctlFlags();
-        words.addAll(repeated(List.of(dataDir, encryption)));
+        words.addAll(files(List.of(dataDir, encryption)));
         return words;
     }
 
@@ -213,17 +227,19 @@ public final class RegistrySource extends FlagGroup {
             return List.of();
         }
         List<String> words = registryFlags();
-        words.addFirst("--snapshot=" + backup);
+        words.addFirst("--snapshot=" + backup.toAbsolutePath().normalize());
         if (salvage.get()) {
             words.add("--salvage");
         }
         return words;
     }
 
-    private static List<String> repeated(List<Flag<?>> flags) {
+    /** The page's reader may be in any folder. */
+    private static List<String> files(List<Flag<String>> flags) {
         return flags.stream()
-                .filter(Flag::changed)
-                .map(flag -> "--" + flag.name() + "=" + flag.get())
+                .filter(flag -> flag.changed() && !flag.get().isEmpty())
+                .map(flag ->
+                        "--" + flag.name() + "=" + Path.of(flag.get()).toAbsolutePath().normalize())
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 
@@ -238,7 +254,7 @@ public final class RegistrySource extends FlagGroup {
             throw new UserException("--command-timeout must be longer than 0s");
         }
         String named = env.getOrDefault(VARIABLES + "ENDPOINTS", "");
-        if (!endpoints.get().isEmpty() || !dataDir.changed() && !named.isEmpty()) {
+        if (isElsewhere(env)) {
             return elsewhere(
                     endpoints.get().isEmpty() ? List.of(named.split(",")) : endpoints.get(), env);
         }
@@ -250,6 +266,11 @@ public final class RegistrySource extends FlagGroup {
         }
         EtcdAccess local = EtcdAccess.of(dir, timeout.get());
         return new EtcdAccess(local.etcd(), given(encryption, local.encryption()));
+    }
+
+    private boolean isElsewhere(Map<String, String> env) {
+        return !endpoints.get().isEmpty()
+                || (!dataDir.changed() && !env.getOrDefault(VARIABLES + "ENDPOINTS", "").isEmpty());
     }
 
     private EtcdAccess elsewhere(List<String> urls, Map<String, String> env) {

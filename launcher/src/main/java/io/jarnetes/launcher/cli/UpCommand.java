@@ -21,6 +21,7 @@ import io.jarnetes.cluster.text.ShellSyntax;
 import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.cluster.up.ClusterSetup;
 import io.jarnetes.cluster.up.Detached;
+import io.jarnetes.cluster.up.EnvFile;
 import io.jarnetes.cluster.up.PrintedCommands;
 import io.jarnetes.cluster.up.ReadyText;
 import io.jarnetes.cluster.up.RunningCluster;
@@ -98,6 +99,7 @@ public final class UpCommand extends OwnCommand {
         notTogether(detach, printCommands);
         notTogether(from, printCommands);
         Path dir = OwnFlags.directory(dataDir);
+        EnvFile.requireUsable(dir);
         Host host = host(invocation);
         Remembered found = Remembered.read(dir);
         Remembered remembered = found.finished();

@@ -24,6 +24,7 @@ import io.jarnetes.cluster.spec.ClusterSpec;
 import io.jarnetes.cluster.spec.ConsoleOptions;
 import io.jarnetes.cluster.spec.Host;
 import io.jarnetes.cluster.text.CommandName;
+import io.jarnetes.cluster.text.ShellSyntax;
 import io.jarnetes.cluster.text.StartProgress;
 import io.jarnetes.cluster.text.UserException;
 import io.jarnetes.cluster.up.Extension;
@@ -216,8 +217,13 @@ public final class UpConsole implements Extension {
             Path dir, List<String> registryFlags, Probe probe, ConsoleConfig config) {
         EtcdAccess found = EtcdAccess.of(dir, Duration.ZERO);
         StoredValues values = StoredValues.following(Objects.requireNonNull(found.encryption()));
-        ClusterViews cluster = new ClusterViews(found.etcd(), values, probe, config);
-        Source source = Source.up(found.etcd(), values, registryFlags);
+        String connect =
+                inLab
+                        ? ""
+                        : Prompt.inAnyFolder(dir, CommandName.of(env), ShellSyntax.current())
+                                .connect();
+        Source source = Source.up(found.etcd(), values, registryFlags, connect);
+        ClusterViews cluster = new ClusterViews(found.etcd(), source, probe, config);
         onEndpoints =
                 urls -> {
                     cluster.useEndpoints(urls);
@@ -225,11 +231,9 @@ public final class UpConsole implements Extension {
                 };
         List<Feature> views = new ArrayList<>();
         views.add(cluster);
-        views.add(new Findings(() -> findings(dir), System::nanoTime));
+        views.add(new Findings(() -> findings(dir), cluster::faults, System::nanoTime));
         String start = challenge == null ? "" : challenge.startCommand();
-        views.add(
-                new StoreViews(
-                        source, config, cluster.requests(), Map.of(ChallengeView.INFO, start)));
+        views.add(new StoreViews(source, config, cluster, Map.of(ChallengeView.INFO, start)));
         if (challenge != null) {
             views.add(challenge.view());
         }

@@ -259,6 +259,22 @@ class ExportRulesTest extends WithEtcd {
     }
 
     @Test
+    void anAutoscalerCanWakeItsTargetAgain() throws Exception {
+        store("namespaces/idle", "v1 Namespace", "", "");
+        store("deployments/idle/asleep", "apps/v1 Deployment", "", ",'spec':{'replicas':0}");
+        store(
+                "horizontalpodautoscalers/idle/asleep",
+                "autoscaling/v2 HorizontalPodAutoscaler",
+                "",
+                """
+                ,'spec':{'scaleTargetRef':{'kind':'Deployment','name':'asleep'}},
+                'status':{'conditions':[{'type':'ScaledToZero','status':'True'}]}
+                """);
+        assertThat(registry("export deploy/idle/asleep")).contains("replicas: 0");
+        assertThat(registry("export ns/idle")).contains("replicas: 1");
+    }
+
+    @Test
     void anOperatorsObjectsComeOnRequest() throws Exception {
         assertThat(registry("export sts --owned"))
                 .contains("name: operated", "lose their owners: statefulsets/shop/operated");

@@ -111,7 +111,8 @@ class RegistryCommandTest extends WithEtcd {
                         "REVISION EVENT BY CHANGED",
                         "4 created creator",
                         "5 changed scaler spec.replicas");
-        assertThat(table("history deploy/gone -n test")).endsWith("6 created creator", "7 deleted");
+        assertThat(table("history deploy/gone -n test"))
+                .endsWith("6 created creator", "7 deleted client (inferred)");
         assertThat(table("history cm/old")).endsWith("3 changed (earlier revisions are compacted)");
     }
 

@@ -2,6 +2,7 @@ package io.jarnetes.console;
 
 import java.time.Duration;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,13 @@ public final class SharedResult<T> {
     public SharedResult(Supplier<T> work, LongSupplier nanos) {
         this.work = work;
         this.nanos = nanos;
+    }
+
+    /** Makes the next call do the work again. */
+    synchronized void forgetIf(Predicate<T> outdated) {
+        if (last != null && outdated.test(last)) {
+            last = null;
+        }
     }
 
     public synchronized T get() {

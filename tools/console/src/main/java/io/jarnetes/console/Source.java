@@ -15,6 +15,7 @@ import java.util.List;
  * @param store closed with the {@link StoreViews} that get it
  * @param registryFlags by which {@code jarnetes registry} finds it; they are shown on the page
  * @param etcdctlFlags the same for etcdctl
+ * @param connect the command that a new shell needs before those; empty if there is none
  */
 public record Source(
         String kind,
@@ -22,18 +23,21 @@ public record Source(
         StoreReader store,
         StoredValues values,
         List<String> registryFlags,
-        List<String> etcdctlFlags) {
+        List<String> etcdctlFlags,
+        String connect) {
     private static final String SNAPSHOT = "snapshot";
 
     /** Connects to the etcd of {@code up}, which etcdctl finds by its variables. */
-    public static Source up(ClientConfig etcd, StoredValues values, List<String> registryFlags) {
+    public static Source up(
+            ClientConfig etcd, StoredValues values, List<String> registryFlags, String connect) {
         return new Source(
                 "up",
                 String.join(",", etcd.endpoints()),
                 new ClusterReader(etcd),
                 values,
                 registryFlags,
-                List.of());
+                List.of(),
+                connect);
     }
 
     /** Connects to any etcd. */
@@ -41,14 +45,16 @@ public record Source(
             ClientConfig etcd,
             StoredValues values,
             List<String> registryFlags,
-            List<String> etcdctlFlags) {
+            List<String> etcdctlFlags,
+            String connect) {
         return new Source(
                 "etcd",
                 String.join(",", etcd.endpoints()),
                 new ClusterReader(etcd),
                 values,
                 registryFlags,
-                etcdctlFlags);
+                etcdctlFlags,
+                connect);
     }
 
     /**
@@ -56,7 +62,7 @@ public record Source(
      */
     public static Source snapshot(
             String file, StoreReader store, StoredValues values, List<String> registryFlags) {
-        return new Source(SNAPSHOT, file, store, values, registryFlags, List.of());
+        return new Source(SNAPSHOT, file, store, values, registryFlags, List.of(), "");
     }
 
     Commands commands(String program) {

@@ -40,7 +40,7 @@ class AccessTest {
                 readOnly,
                 new KlogLog(log, false, 10, "test"),
                 _ ->
-                        routes -> {
+                        List.of(routes -> {
                             starts.incrementAndGet();
                             routes.get("/api/look", call -> Map.of("n", call.number("n", 1, 1, 9)));
                             routes.post("/api/change", _ -> changes.incrementAndGet());
@@ -56,7 +56,7 @@ class AccessTest {
                                         polls.add(count);
                                         return () -> count.incrementAndGet() + "x".repeat(4 << 20);
                                     });
-                        });
+                        }));
     }
 
     @AfterEach

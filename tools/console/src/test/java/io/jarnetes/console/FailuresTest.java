@@ -53,6 +53,40 @@ class FailuresTest {
     }
 
     @Test
+    void aDeletionCountsAfterACompactionAndProgressEndsWithItsCluster(@TempDir Path dir)
+            throws IOException {
+        List<Integer> ports = TestPorts.take(2);
+        try (Tab tab = Tab.of(false, TestEtcd.url(ports.getFirst()))) {
+            Supplier<String> whyNot =
+                    () ->
+                            tab.get("lesson/check", "id", "01-first-keys", "check", 3)
+                                    .path("why")
+                                    .asString("?");
+            Supplier<String> cluster = () -> tab.get("state").path("cluster").asString();
+            String first;
+            try (TestEtcd etcd = new TestEtcd(dir.resolve("first"), ports, 0).ready()) {
+                tab.seen(etcd.put("other", ""));
+                Eventually.until(
+                        "a reason", () -> whyNot.get().startsWith("No key that begins with foo"));
+                etcd.put("foo", "");
+                etcd.delete("foo");
+                etcd.client.kv().compact(tab.seen(etcd.put("other", "")), true).join();
+                Eventually.until("a pass", () -> whyNot.get().isEmpty());
+                first = cluster.get();
+            }
+            try (TestEtcd etcd = new TestEtcd(dir.resolve("first"), ports, 0).ready()) {
+                tab.seen(etcd.put("other", ""));
+                assertThat(cluster.get()).isEqualTo(first);
+            }
+            try (TestEtcd _ = new TestEtcd(dir.resolve("second"), ports, 0).ready()) {
+                tab.seen(1);
+                assertThat(cluster.get()).isNotEqualTo(first);
+                assertThat(whyNot.get()).isNotEmpty();
+            }
+        }
+    }
+
+    @Test
     void itNoticesAnotherHistoryAtTheSameAddress(@TempDir Path dir) throws IOException {
         List<Integer> ports = TestPorts.take(2);
         try (Tab tab = Tab.of(false, TestEtcd.url(ports.getFirst()))) {
@@ -66,7 +100,7 @@ class FailuresTest {
                     Eventually.until("the keys " + keys, () -> shown.get().equals(names));
                     tab.seen(names.size() + 1);
                 }
-                tab.awaitState("status", "unreachable");
+                tab.awaitState("status", "away");
                 assertThat(shown.get()).isEqualTo(names);
                 assertThat(tab.get("registry/tree", "q", names.getFirst()).path("entries"))
                         .hasSize(1);

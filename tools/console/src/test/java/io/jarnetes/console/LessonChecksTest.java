@@ -35,7 +35,9 @@ class LessonChecksTest {
         Check check =
                 new Check("", Stream.of(conditions).map(line -> List.of(line.split(" "))).toList());
         try (Cluster cluster = cluster(etcd)) {
-            return check.whyNot(cluster, StoredValues.inClear(), Language.ENGLISH).orElse(HOLDS);
+            return check.whyNot(
+                            cluster, "/gone"::startsWith, StoredValues.inClear(), Language.ENGLISH)
+                    .orElse(HOLDS);
         }
     }
 
@@ -80,6 +82,12 @@ class LessonChecksTest {
                     "exists /k/b",
                     "absent /k/a");
             answers(etcd, "The key /k/a still exists.", "absent /k/a");
+            answers(etcd, HOLDS, "deleted /gone");
+            answers(etcd, "The number of keys that begin with / is 2, not 0.", "deleted /");
+            answers(
+                    etcd,
+                    "No key that begins with /k/b has been deleted, as far as the console has seen.",
+                    "deleted /k/b");
             answers(
                     etcd,
                     "The key /k/a has the value \"two words\", not \"two\".",
@@ -103,6 +111,7 @@ class LessonChecksTest {
                     etcd,
                     HOLDS,
                     "field new spec.replicas 3",
+                    "field new spec.replicas 2+",
                     "field new conditions.Ready.status True",
                     "newer new old");
             answers(
@@ -136,6 +145,7 @@ class LessonChecksTest {
                     etcd,
                     "Some writes are missing: the revision is 3, and should be at least 4.",
                     "compacted 4");
+            answers(etcd, "The member hasn't been restarted.", "term 2", "term 3");
             answers(etcd, "Revision 2 isn't compacted yet.", "compacted 2");
             etcd.client.kv().compact(3, true).join();
             answers(etcd, HOLDS, "compacted 2");

@@ -62,6 +62,10 @@ class RegistryTest {
         return of.get(OBJECT, "key", key, "rev", revision).required("text").asString();
     }
 
+    private static String command(Tab of, Object... address) {
+        return of.get("registry/command", address).required("command").asString("");
+    }
+
     private static List<String> diff(Tab of, String key, long to) {
         return rows(of.get(DIFF, "key", key, "to", to).required("lines"), "/op", "/text");
     }
@@ -128,7 +132,9 @@ class RegistryTest {
             }
             assertThat(salvaged.get(OBJECT, "key", "/past/b/1").at("/salvage/source").asString())
                     .isEqualTo("database");
-            assertThat(snapshot.get(TREE).required("commands")).isEmpty();
+            assertThat(command(snapshot, "prefix", "/past/"))
+                    .isEqualTo("jarnetes registry ls /past/ --snapshot=file");
+            assertThat(command(snapshot, "view", "ripple")).isEmpty();
         }
         assertThat(file).hasBinaryContent(saved);
         assertThat(tab.error(TREE, "rev", last + 1)).isEqualTo("future-revision");
@@ -185,6 +191,11 @@ class RegistryTest {
         assertThat(tab.error(OBJECT, "key", "compact", "rev", first)).isEqualTo("compacted");
         assertThat(tab.error(TREE, "rev", kept)).isEqualTo("compacted");
         assertThat(diff(tab, "compact", kept)).contains("- 1", "+ 2");
+        assertThat(tab.get(DIFF, "key", "compact", "to", kept).path("compacted").asBoolean())
+                .isTrue();
+        assertThat(command(tab, "key", "compact", "rev", compacted, "tab", "diff")).isEmpty();
+        assertThat(command(tab, "key", "compact", "tab", "diff"))
+                .endsWith("--rev=%d compact".formatted(compacted + 1));
     }
 
     @Test
@@ -325,8 +336,8 @@ class RegistryTest {
             assertThat(tree(later)).contains("many/ 100000");
         }
         assertThat(tab.get(TREE, "prefix", "many/", "limit", 2).path("next").asString())
-                .isEqualTo("many/11/");
-        assertThat(tree(tab, "prefix", "many/", "limit", 2, "after", "many/11/"))
+                .isEqualTo("many/12/");
+        assertThat(tree(tab, "prefix", "many/", "limit", 2, "from", "many/12/1500"))
                 .containsExactly("12/ 2000", "13/ 2000");
         assertThat(tab.get(TREE, "q", "many /2999").path("count").asInt()).isEqualTo(50);
 

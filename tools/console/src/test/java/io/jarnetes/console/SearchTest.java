@@ -87,6 +87,10 @@ class SearchTest {
                     services/endpoints, services/endpoints/default/web
                     ep, services/endpoints/default/web
                     deployments.apps, deployments/default/web
+                    deployments.v1.apps/web, deployments/default/web
+                    svc/web -n shop, services/specs/shop/web.1
+                    nodes -A, minions/node-0
+                    'nodes,ep', minions/node-0 services/endpoints/default/web
                     deploy, configmaps/default/deploy deployments/default/web
                     """)
     void wordsFindKeys(String words, String keys) {
@@ -119,8 +123,9 @@ class SearchTest {
     @Test
     @EnabledOnOs({OS.LINUX, OS.MAC})
     void theShownCommandFindsTheSame() throws IOException {
-        for (String words : List.of("no", "deploy", "svc/web.", "svc shop", "svc/[(")) {
-            String line = tab.get("registry/tree", "q", words).at("/commands/0").asString();
+        for (String words :
+                List.of("no", "deploy", "svc/web.", "svc shop", "svc/[(", "svc,deploy -n shop")) {
+            String line = tab.get("registry/command", "q", words).path("command").asString();
             String keys = String.join(" ", KEYS.stream().map(key -> ROOT + key).toList());
             Process bash = new ProcessBuilder("bash").redirectErrorStream(true).start();
             try (OutputStream in = bash.getOutputStream()) {

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
-import io.jarnetes.backup.writes.Requests;
 import io.jarnetes.base.log.ConsoleLog;
 import io.jarnetes.base.log.Log;
 import io.jarnetes.console.http.Feature;
@@ -24,6 +23,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -34,25 +34,37 @@ final class Tab implements AutoCloseable {
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    Tab(boolean readOnly, Log log, Function<ConsoleConfig, Feature> feature) throws IOException {
+    Tab(boolean readOnly, Log log, Function<ConsoleConfig, List<Feature>> features)
+            throws IOException {
         ConsoleConfig config =
                 new ConsoleConfig(
                         new InetSocketAddress("127.0.0.1", 0), token, readOnly, "jarnetes", log);
-        console = Console.start(config, () -> List.of(feature.apply(config)));
+        console = Console.start(config, () -> features.apply(config));
     }
 
     static Tab of(boolean readOnly, String... endpoints) throws IOException {
         Duration limit = Duration.ofSeconds(60);
         ClientConfig etcd =
                 new ClientConfig(List.of(endpoints), limit, limit, limit, 0, 0, null, null);
-        return of(readOnly, Source.etcd(etcd, StoredValues.inClear(), List.of(), List.of()));
+        return of(
+                readOnly,
+                Source.etcd(etcd, StoredValues.inClear(), List.of(), List.of(), ""),
+                etcd);
     }
 
-    static Tab of(boolean readOnly, Source source) throws IOException {
+    static Tab of(boolean readOnly, Source snapshot) throws IOException {
+        return of(readOnly, snapshot, null);
+    }
+
+    private static Tab of(boolean readOnly, Source source, @Nullable ClientConfig etcd)
+            throws IOException {
         return new Tab(
                 readOnly,
                 new ConsoleLog(System.err, "console"),
-                config -> new StoreViews(source, config, Requests.NONE, Map.of()));
+                config -> {
+                    ClusterViews members = new ClusterViews(etcd, source, null, config);
+                    return List.of(members, new StoreViews(source, config, members, Map.of()));
+                });
     }
 
     /**

@@ -1,6 +1,8 @@
 package io.jarnetes.status;
 
 import io.jarnetes.base.Failure;
+import io.jarnetes.base.probe.Consensus;
+import io.jarnetes.base.probe.Consensus.Voter;
 import io.jarnetes.cluster.advice.Cures;
 import io.jarnetes.cluster.advice.Finding;
 import io.jarnetes.cluster.observe.Conflict;
@@ -41,8 +43,7 @@ final class MemberCheck {
     /** Returns whether the API server's requests to etcd can expect an answer. */
     boolean run() {
         List<String> lost = new ArrayList<>();
-        int voters = 0;
-        int working = 0;
+        List<Voter> states = new ArrayList<>();
         int withData = 0;
         boolean hasLeader =
                 members.stream()
@@ -50,37 +51,37 @@ final class MemberCheck {
                         .anyMatch(row -> row.healthy() || row.isLeader());
         for (String member : members) {
             Set<Fault> fault = seen.fault(member);
-            boolean isolated =
-                    fault.contains(Fault.PAUSED)
-                            || (fault.contains(Fault.CUT_OFF) && members.size() > 1);
             boolean hasData = found.explains(member) || !hasLostData(member);
             if (!hasData) {
                 lost.add(member);
             }
             if (!seen.etcd().learners().contains(member)) {
-                voters++;
                 withData += hasData ? 1 : 0;
                 // A member that only fails its clients still votes, and then there is a leader.
                 boolean disconnected = !hasLeader && found.isMisconfigured(member);
-                working += seen.runs(member) && !isolated && !disconnected ? 1 : 0;
+                boolean runs = seen.runs(member) && !fault.contains(Fault.PAUSED) && !disconnected;
+                states.add(Voter.of(runs, fault.contains(Fault.CUT_OFF)));
             }
         }
-        // Members that `up` doesn't run may make up the quorum.
-        boolean quorum =
-                MemberList.isQuorum(working, voters)
-                        || (hasLeader && seen.etcd().list().size() > members.size());
+        int voters = states.size();
+        // Members that `up` doesn't run count too.
+        seen.etcd().list().stream()
+                .filter(listed -> !listed.learner())
+                .skip(voters)
+                .forEach(_ -> states.add(Voter.UNKNOWN));
+        Consensus consensus = Consensus.of(states, hasLeader);
         if (!lost.isEmpty() && !MemberList.isQuorum(withData, voters)) {
             found.add(new MemberRepairs(seen).restore(lost), true);
             members.forEach(found::explain);
             return false;
         }
-        checkStopped(lost, quorum, quorum ? effectWithMajority(hasLeader) : NO_QUORUM);
+        checkStopped(lost, consensus.hasQuorum(), effect(consensus));
         checkUnstarted(voters, hasLeader);
         if (found.isEmpty()) {
             checkAgreement();
         }
         checkListEntries();
-        return quorum && hasLeader;
+        return consensus == Consensus.LED;
     }
 
     private boolean hasLostData(String member) {
@@ -106,11 +107,12 @@ final class MemberCheck {
         return seen.failureKind(member) == Failure.Kind.SPLIT;
     }
 
-    /** A majority that runs may still be electing, or be unable to connect. */
-    private static String effectWithMajority(boolean hasLeader) {
-        return hasLeader
-                ? "etcd has its quorum, but tolerates one failure fewer"
-                : "etcd has no leader at the moment, so nothing can be written";
+    private static String effect(Consensus consensus) {
+        return switch (consensus) {
+            case LED -> "etcd has its quorum, but tolerates one failure fewer";
+            case ELECTING -> "etcd has no leader at the moment, so nothing can be written";
+            case NO_QUORUM, AWAY -> NO_QUORUM;
+        };
     }
 
     private void checkStopped(List<String> lost, boolean quorum, String effect) {

@@ -18,6 +18,7 @@ public sealed interface ProbeEvent {
     /**
      * A message of raft was handed to the network, or taken from it.
      *
+     * @param own the ID of this side
      * @param type upstream's name, such as {@code MsgApp}
      * @param index in MsgApp the index before its entries, in the answer the last one that matches
      */
@@ -25,6 +26,7 @@ public sealed interface ProbeEvent {
             long nanos,
             String member,
             boolean sent,
+            long own,
             long peer,
             String type,
             long term,
@@ -52,9 +54,7 @@ public sealed interface ProbeEvent {
     /** A member sends a revision to one watcher, which was there before the write. */
     record Delivered(long nanos, String member, long revision) implements ProbeEvent {}
 
-    /**
-     * @param member empty for {@link MemberAction#MEND}
-     */
+    /** A fault has begun or ended, whoever has asked for that. A stop takes a moment longer. */
     record Fault(long nanos, String member, MemberAction action) implements ProbeEvent {}
 
     /**

@@ -2,11 +2,14 @@ package io.jarnetes.net.dial;
 
 import java.io.Closeable;
 import java.io.FilterInputStream;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketAddress;
+import java.net.SocketException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -24,10 +27,36 @@ public final class TimedSocket extends Socket {
     }
 
     private volatile @Nullable Limit limit;
+    private volatile boolean ignoresFailedWrites;
 
     TimedSocket(Limit limit) {
         super(Proxy.NO_PROXY);
         this.limit = limit;
+    }
+
+    /**
+     * Ignores failed writes from now on, so that only a read reports a broken connection. A server
+     * that refuses a client's certificate sends its reason and closes. The client is still writing
+     * then, and the JDK's TLS would end with "Broken pipe" without reading the reason.
+     */
+    public void readBeforeFailing() {
+        ignoresFailedWrites = true;
+    }
+
+    @Override
+    public OutputStream getOutputStream() throws IOException {
+        return new FilterOutputStream(super.getOutputStream()) {
+            @Override
+            public void write(byte[] bytes, int from, int length) throws IOException {
+                try {
+                    out.write(bytes, from, length);
+                } catch (SocketException e) {
+                    if (!ignoresFailedWrites || isClosed()) {
+                        throw e;
+                    }
+                }
+            }
+        };
     }
 
     /** Ends the time limit. */

@@ -121,7 +121,7 @@ class GuidePlayTest {
         List<String> commands = new ArrayList<>();
         commands.add(PREPARE + (guide.equals(Guide.README) ? FIRST_TERMINAL : ""));
         steps.forEach(step -> commands.add(typed(step)));
-        Path scheduler = UpstreamPrograms.path("kubernetes/usr/bin/kube-scheduler");
+        Path scheduler = UpstreamPrograms.path(UpstreamPrograms.KUBERNETES + "kube-scheduler");
         Map<String, String> variables =
                 Map.of(
                         "CLONE", Checkout.root().toString(),

@@ -3,13 +3,20 @@ package io.jarnetes.tests.lessons;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
+import io.jarnetes.backup.writes.Describer;
+import io.jarnetes.backup.writes.Requests;
+import io.jarnetes.base.log.Log;
 import io.jarnetes.console.lessons.Check;
 import io.jarnetes.console.lessons.Language;
 import io.jarnetes.console.raft.Cluster;
+import io.jarnetes.console.store.Follower;
+import io.jarnetes.console.store.Mirror;
 import io.jarnetes.etcd.access.client.ClientConfig;
 import io.jarnetes.etcd.access.client.Security;
+import io.jarnetes.etcd.access.reader.ClusterReader;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.TestPorts;
+import io.jarnetes.tests.support.labs.CheckedSteps;
 import io.jarnetes.tests.support.labs.Lesson;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -21,18 +28,19 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 
 /**
  * Judges the console's checks while a lesson is played. The lesson's shell calls this server before
- * and after each block that has a check, and prints the answer, which is empty if all is well.
+ * each command, when no later check may hold, and after each block that has a check. It prints the
+ * answer, which is empty if all is well.
  */
 final class LessonChecks implements AutoCloseable {
-    /** The member that this block makes the leader may be the leader already. */
-    private static final List<String> MAY_HOLD_BEFORE = List.of("idof()");
 
     private final ServerSocket server =
             new ServerSocket(TestPorts.take(1).getFirst(), 1, InetAddress.getLoopbackAddress());
@@ -45,30 +53,10 @@ final class LessonChecks implements AutoCloseable {
 
     /** The commands of the steps, with the calls added. */
     List<String> commands(List<Lesson.Step> steps) {
-        List<String> commands = new ArrayList<>(steps.stream().map(Lesson.Step::command).toList());
-        for (int first = 0, last = 0; last < steps.size(); last++) {
-            Lesson.Step step = steps.get(last);
-            if (last + 1 < steps.size()
-                    && steps.get(last + 1).at()
-                            == step.at() + step.length() + step.output().size()) {
-                continue;
-            }
-            for (int number = 0; number < checks.size(); number++) {
-                Check check = checks.get(number);
-                if (steps.subList(first, last + 1).stream()
-                        .map(Lesson.Step::command)
-                        .anyMatch(check::belongsTo)) {
-                    // Before the first block there is no cluster, and asking it would only take
-                    // time.
-                    if (first > 0 && !MAY_HOLD_BEFORE.contains(check.command())) {
-                        commands.set(first, call(number, false) + commands.get(first));
-                    }
-                    commands.set(last, commands.get(last) + "\n" + call(number, true));
-                }
-            }
-            first = last + 1;
-        }
-        return commands;
+        return CheckedSteps.commands(
+                steps,
+                checks.stream().<Predicate<String>>map(check -> check::belongsTo).toList(),
+                this::call);
     }
 
     private String call(int number, boolean holds) {
@@ -94,17 +82,33 @@ final class LessonChecks implements AutoCloseable {
     }
 
     private String answer(List<String> words) {
-        Check check = checks.get(Integer.parseInt(words.getFirst()));
-        try (Cluster cluster = new Cluster(config(words.get(2), Path.of(words.get(3))))) {
-            Supplier<Optional<String>> why =
-                    () -> check.whyNot(cluster, StoredValues.inClear(), Language.ENGLISH);
+        int number = Integer.parseInt(words.getFirst());
+        Check check = checks.get(number);
+        ClientConfig config = config(words.get(2), Path.of(words.get(3)));
+        Mirror mirror = new Mirror(Requests.NONE);
+        StoredValues values = StoredValues.inClear();
+        try (Cluster cluster = new Cluster(config);
+                ClusterReader store = new ClusterReader(config);
+                Follower _ =
+                        new Follower(store, new Describer(store, values), mirror, Log.none())) {
+            Function<Check, Optional<String>> why =
+                    each -> each.whyNot(cluster, mirror::hasDeletion, values, Language.ENGLISH);
             if (!Boolean.parseBoolean(words.get(1))) {
-                return why.get().isEmpty() ? check + " holds before its block\n" : "";
+                // A paused member makes each of them wait.
+                return checks.subList(number, checks.size()).stream()
+                        .gather(
+                                Gatherers.mapConcurrent(
+                                        checks.size(),
+                                        each ->
+                                                why.apply(each).isEmpty()
+                                                        ? each + " holds before its block\n"
+                                                        : ""))
+                        .collect(Collectors.joining());
             }
             Eventually.until(
                     check.toString(),
                     () -> {
-                        assertThat(why.get()).isEmpty();
+                        assertThat(why.apply(check)).isEmpty();
                         return true;
                     });
             return "";

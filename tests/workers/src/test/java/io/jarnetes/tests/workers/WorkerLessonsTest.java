@@ -2,9 +2,11 @@ package io.jarnetes.tests.workers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.console.lessons.Check;
 import io.jarnetes.tests.support.Checkout;
 import io.jarnetes.tests.support.Tools;
 import io.jarnetes.tests.support.UpstreamPrograms;
+import io.jarnetes.tests.support.labs.CheckedSteps;
 import io.jarnetes.tests.support.labs.Lesson;
 import io.jarnetes.tests.support.labs.SeedPlayer;
 import io.jarnetes.tests.support.labs.TypedShell;
@@ -16,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
@@ -25,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Plays the lessons that run real Pods in the tools' shell, and after each the commands of the
- * seeds that need its cluster.
+ * seeds that need its cluster. The lab's console judges the lesson's checks meanwhile.
  */
 @Tag("workers")
 @ExtendWith(SharedLab.class)
@@ -80,6 +83,22 @@ class WorkerLessonsTest {
             kubectl delete namespace/etcd pod/my-release-etcd-client --ignore-not-found --wait=false
             """;
 
+    /** Defines a function that asks the lab's console for a check. */
+    private static final String HOLDS =
+            """
+            : "${console_token:=$(console | grep -oP -m1 'token=\\K\\w+')}"
+            holds() {
+              curl -s --noproxy '*' -H 'Host: 127.0.0.1' -H "Authorization: Bearer $console_token" \\
+                "%s:7380/api/lesson/check?id=%s&check=$1" | grep -q '"holds":true'
+            }
+            """;
+
+    private static final String NONE_HOLDS =
+            "(for n in {%d..%d}; do ! holds $n || echo \"check $n holds before its block\"; done)\n";
+
+    /** The shell's own limit ends the wait. */
+    private static final String COMES_TO_HOLD = "until holds %d; do sleep 0.5; done\n";
+
     static Stream<Named<Path>> pages() throws IOException {
         return Scenarios.choose("lessons-with-workers", Lesson.withWorkers());
     }
@@ -117,6 +136,20 @@ class WorkerLessonsTest {
                 .ok("cd \"$COPY\" || exit\n" + script);
     }
 
+    private static List<String> withChecks(Lesson lesson) {
+        List<Check> checks = Check.of(lesson.name());
+        String host = lesson.lab().equals(SHARED) ? "control-plane" : "guide";
+        String holds = HOLDS.formatted(host, lesson.name());
+        return CheckedSteps.commands(
+                lesson.steps(),
+                checks.stream().<Predicate<String>>map(check -> check::belongsTo).toList(),
+                (number, after) ->
+                        holds
+                                + (after
+                                        ? COMES_TO_HOLD.formatted(number)
+                                        : NONE_HOLDS.formatted(number, checks.size() - 1)));
+    }
+
     private static void play(Lesson lesson, Path folder) throws IOException {
         String tools =
                 "cd \"$0\" && exec docker compose run --rm -T -e ETCDCTL_COMMAND_TIMEOUT=60s tools bash --norc";
@@ -126,8 +159,11 @@ class WorkerLessonsTest {
                         Map.of(),
                         COMMAND_LIMIT_SECONDS)) {
             // The first difference ends the lesson: later steps would wait for what never comes.
-            for (Lesson.Step step : lesson.steps()) {
-                String output = shell.run(step.command()).output();
+            List<Lesson.Step> steps = lesson.steps();
+            List<String> commands = withChecks(lesson);
+            for (int i = 0; i < steps.size(); i++) {
+                Lesson.Step step = steps.get(i);
+                String output = shell.run(commands.get(i)).output();
                 assertThat(Varying.plain(output.lines().toList()))
                         .as("%s%n%s", step.command(), output)
                         .isEqualTo(Varying.plain(step.output()));

@@ -36,6 +36,7 @@ public final class Export {
     private final Fate fate;
     private final Rescue rescue;
     private final Volumes volumes;
+    private final Sleepers sleepers;
     private final Runnable checkStop;
     private final boolean named;
     private final Map<String, Item> needed = new TreeMap<>();
@@ -68,6 +69,7 @@ public final class Export {
                 .forEach(rescue::examine);
         firstRevision = chosen.items().values().stream().mapToLong(Item::revision).min().orElse(0);
         chosen.items().values().forEach(this::findNeeded);
+        sleepers = new Sleepers(lookup, chosen.items().values());
         nameAwaited();
         if (lookup.isSalvaged()) {
             notes.add("objects of which no trace has survived can't be counted");
@@ -227,6 +229,7 @@ public final class Export {
         checkStop.run();
         ObjectNode stored = Objects.requireNonNull(lookup.object(item));
         ObjectNode manifest = Manifest.of(stored);
+        sleepers.wake(item, manifest, notes);
         JsonNode lateStatus = null;
         if (item.isCustom()) {
             lateStatus = custom(item, stored, manifest);

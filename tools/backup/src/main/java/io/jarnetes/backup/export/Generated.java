@@ -18,6 +18,7 @@ final class Generated {
                     "ranges",
                     "nodes",
                     "certificatesigningrequests",
+                    "podcertificaterequests",
                     "csinodes",
                     "volumeattachments",
                     "resourceslices",
@@ -72,6 +73,8 @@ final class Generated {
 
     static boolean byName(Item item) {
         return item.name().matches("(services|endpoints|endpointslices)/default/kubernetes")
+                || (item.is("clustertrustbundles")
+                        && item.place().name().startsWith("kubernetes.io:kube-apiserver-serving:"))
                 || (item.is("configmaps") && PUBLISHED_CONFIG_MAPS.contains(item.place().name()));
     }
 

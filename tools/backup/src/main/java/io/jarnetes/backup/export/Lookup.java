@@ -239,8 +239,8 @@ final class Lookup {
         ObjectNode object = content.object();
         if (object == null || Ref.text(object, "/kind").isEmpty()) {
             throw new InspectException(
-                    "%1$s isn't a Kubernetes object; `jarnetes registry get %1$s` shows its value"
-                            .formatted(KeyText.of(pair.key())));
+                    "%s isn't a Kubernetes object; `jarnetes registry get %s` shows its value"
+                            .formatted(KeyText.of(pair.key()), KeyText.argument(pair.key())));
         }
         return content;
     }

@@ -22,7 +22,8 @@ public final class KeyPrefix {
                 found.stream()
                         .filter(prefix -> !key.isEmpty() && (key + "/").startsWith(prefix + "/"))
                         .max(Comparator.comparingInt(String::length));
-        if (named.isEmpty() && found.size() > 1) {
+        // The root has the keys of all clusters.
+        if (named.isEmpty() && found.size() > 1 && !key.equals("/")) {
             throw new InspectException(
                     "this etcd holds several clusters; choose one with --etcd-prefix: "
                             + Prefixes.text(found));

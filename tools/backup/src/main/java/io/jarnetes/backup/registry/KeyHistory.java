@@ -4,10 +4,12 @@ import io.jarnetes.backup.InspectException;
 import io.jarnetes.backup.salvage.Marks;
 import io.jarnetes.backup.salvage.SalvagedStore;
 import io.jarnetes.backup.values.ObjectChanges;
+import io.jarnetes.backup.writes.Describer;
+import io.jarnetes.etcd.access.reader.KeyChange;
+import io.jarnetes.etcd.access.reader.Pair;
 import io.jarnetes.etcd.access.reader.StoreReader;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -18,7 +20,7 @@ public final class KeyHistory {
     /**
      * A write of a key.
      *
-     * @param by its field managers
+     * @param by as the console names the author
      * @param changed the first two names of the fields that it changed
      */
     public record Write(
@@ -33,6 +35,7 @@ public final class KeyHistory {
         StoreReader store = registry.store();
         List<Write> writes = new ArrayList<>();
         @Nullable ObjectNode[] last = new ObjectNode[1];
+        @Nullable Pair[] lastPair = new Pair[1];
         store.history(
                 key,
                 pair -> {
@@ -52,13 +55,19 @@ public final class KeyHistory {
                             && marks != null
                             && (before == null || marks.mayBeOutdated())) {
                         changed = "(the previous value is unknown)";
-                    } else if (now != null) {
-                        by = String.join(",", ObjectChanges.writers(before, now));
-                        if (before != null) {
-                            changed =
-                                    ObjectChanges.areas(before, now)
-                                            .collect(Collectors.joining(", "));
-                        }
+                    } else {
+                        List<String> areas =
+                                before == null || now == null
+                                        ? List.of()
+                                        : ObjectChanges.areas(before, now).toList();
+                        by =
+                                Describer.author(
+                                                new KeyChange(lastPair[0], pair),
+                                                before,
+                                                now,
+                                                areas)
+                                        .text();
+                        changed = String.join(", ", areas);
                     }
                     writes.add(
                             new Write(
@@ -70,6 +79,7 @@ public final class KeyHistory {
                                     changed,
                                     Marks.of(store, pair)));
                     last[0] = now;
+                    lastPair[0] = pair;
                 });
         if (writes.isEmpty()) {
             throw registry.missing(key, 0);

@@ -161,8 +161,9 @@ public final class Registry {
         return deletions.all().keySet().stream().filter(key -> isBelow(key, prefix)).count();
     }
 
+    /** The root, whose prefix is empty, also has the keys that begin without a slash. */
     static boolean isBelow(String key, String prefix) {
-        return key.equals(prefix) || key.startsWith(prefix + "/");
+        return prefix.isEmpty() || key.equals(prefix) || key.startsWith(prefix + "/");
     }
 
     /**
@@ -242,7 +243,7 @@ public final class Registry {
         if (object == null && pair != null) {
             throw new InspectException(
                     "%s isn't an object at revision %d; `jarnetes registry get %s --rev %d` shows its value"
-                            .formatted(text, revision, text, revision));
+                            .formatted(text, revision, KeyText.argument(key), revision));
         }
         return new RegistryOutput.Side(text, revision, object, Marks.of(store, pair));
     }
@@ -295,12 +296,13 @@ public final class Registry {
         List<Pair> writes = writes(key);
         String text = KeyText.of(key);
         if (!writes.isEmpty()) {
+            String word = KeyText.argument(key);
             Pair last = writes.getLast();
             if (store instanceof SalvagedStore
                     && (revision > 0 || writes.stream().allMatch(Pair::deleted))) {
                 return new InspectException(
                         "no value of %s was found for revision %d; `jarnetes registry history %s` lists what is left"
-                                .formatted(text, revision == 0 ? newest() : revision, text));
+                                .formatted(text, revision == 0 ? newest() : revision, word));
             }
             return new InspectException(
                     last.deleted() && revision == 0
@@ -308,10 +310,10 @@ public final class Registry {
                                     .formatted(
                                             text,
                                             Marks.revision(last.revision(), Marks.of(store, last)),
-                                            text,
+                                            word,
                                             last.revision() - 1)
                             : "%s wasn't there at revision %d; `jarnetes registry history %s` shows when it was"
-                                    .formatted(text, revision, text));
+                                    .formatted(text, revision, word));
         }
         String near = KeyText.of(near(key, revision));
         return new InspectException(

@@ -8,6 +8,7 @@ import io.jarnetes.backup.usage.Usage;
 import io.jarnetes.backup.values.KeyText;
 import io.jarnetes.backup.values.ObjectChanges;
 import io.jarnetes.backup.values.ObjectChanges.Change;
+import io.jarnetes.backup.values.Ref;
 import io.jarnetes.backup.values.ValueText;
 import io.jarnetes.base.UnifiedDiff;
 import io.jarnetes.base.output.Columns;
@@ -184,6 +185,9 @@ public final class RegistryOutput {
 
     private static String facts(Pair written, Content content, @Nullable Marks marks) {
         Encoding encoding = StoredValues.encoding(Objects.requireNonNull(written.value()));
+        boolean secret =
+                content.object() != null && Ref.text(content.object(), "/kind").equals("Secret");
+        String plain = secret ? ", not encrypted" : "";
         return "revision %s%s%s; %d bytes, %s%s"
                 .formatted(
                         Marks.revision(written.revision(), marks),
@@ -197,7 +201,7 @@ public final class RegistryOutput {
                         encoding.encrypted()
                                 ? ", encrypted by %s with key \"%s\""
                                         .formatted(encoding.provider(), encoding.keyName())
-                                : "");
+                                : plain);
     }
 
     private ObjectNode shown(ObjectNode object) {

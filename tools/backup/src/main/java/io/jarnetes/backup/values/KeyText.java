@@ -1,7 +1,8 @@
 package io.jarnetes.backup.values;
 
+import io.jarnetes.cluster.text.ShellSyntax;
+import io.jarnetes.os.UserShell;
 import io.jarnetes.text.GoQuote;
-import io.jarnetes.text.Shell;
 import io.jarnetes.text.Utf8;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
@@ -48,11 +49,22 @@ public final class KeyText {
                                                 HexFormat.fromHexDigits(escape.group(1)))));
     }
 
-    /** The key as one word for a shell; if it isn't printable, for bash and zsh. */
+    /** Whether {@link #quoted} can write the key: only bash and zsh have escapes for any byte. */
+    public static boolean canQuote(String key) {
+        return ShellSyntax.current().shell() == UserShell.SH || !of(key).contains("\\");
+    }
+
+    /** The key as one word for the user's shell. */
     public static String quoted(String key) {
         String text = of(key);
-        return text.contains("\\")
+        ShellSyntax syntax = ShellSyntax.current();
+        return syntax.shell() == UserShell.SH && text.contains("\\")
                 ? "$'" + text.replace("'", "\\x27").replace("!", "\\x21") + "'"
-                : Shell.quoted(text);
+                : syntax.quoted(Utf8.text(key));
+    }
+
+    /** The key as an argument of {@code jarnetes registry}, for the user's shell. */
+    public static String argument(String key) {
+        return ShellSyntax.current().quoted(of(key));
     }
 }

@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -21,6 +23,9 @@ import tools.jackson.databind.node.ObjectNode;
  * which are read only if a name is unknown.
  */
 public final class RegistryNames {
+
+    private static final Pattern VERSIONED =
+            Pattern.compile("^([^.]+)\\.v\\d+(?:(?:alpha|beta)\\d+)?(?:\\.?|(\\..+))$");
 
     private final String root;
     private final List<Type> types = new ArrayList<>();
@@ -194,13 +199,22 @@ public final class RegistryNames {
     public List<Type> typesNamed(String word) {
         Optional<Type> first = type(word);
         String name = word.toLowerCase(Locale.ROOT);
-        return first.filter(Type::custom).isEmpty()
-                ? first.stream().toList()
-                : types.stream().filter(type -> type.aliases().contains(name)).toList();
+        return first.filter(Type::custom).isEmpty() ? first.stream().toList() : allNamed(name);
     }
 
     private Optional<Type> named(String name) {
-        return types.stream().filter(type -> type.aliases().contains(name)).findFirst();
+        return allNamed(name).stream().findFirst();
+    }
+
+    /** kubectl also takes RESOURCE.VERSION.GROUP, but a group may begin like a version too. */
+    private List<Type> allNamed(String name) {
+        List<Type> found = types.stream().filter(type -> type.aliases().contains(name)).toList();
+        Matcher versioned = VERSIONED.matcher(name);
+        if (!found.isEmpty() || !versioned.matches()) {
+            return found;
+        }
+        String plain = versioned.replaceFirst("$1$2");
+        return types.stream().filter(type -> type.aliases().contains(plain)).toList();
     }
 
     /** Finds the type that a key belongs to. */
@@ -239,7 +253,7 @@ public final class RegistryNames {
      */
     public String prefix(String word, String namespace) {
         String path = word.endsWith("/") ? word.substring(0, word.length() - 1) : word;
-        if (path.startsWith("/")) {
+        if (word.startsWith("/")) {
             return path;
         }
         int slash = path.indexOf('/');

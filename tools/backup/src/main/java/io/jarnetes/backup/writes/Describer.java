@@ -9,6 +9,9 @@ import io.jarnetes.backup.values.Value;
 import io.jarnetes.etcd.access.reader.KeyChange;
 import io.jarnetes.etcd.access.reader.Pair;
 import io.jarnetes.etcd.access.reader.StoreReader;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -59,6 +62,7 @@ public final class Describer {
                 KeyText.of(pair.key()),
                 ObjectChanges.event(pair.version()),
                 time,
+                after == null ? null : stamp(after),
                 object == null ? null : Ref.of(object),
                 object == null ? null : Owners.owner(object),
                 object == null ? null : owners.root(object),
@@ -73,7 +77,13 @@ public final class Describer {
                 Marks.of(store, pair));
     }
 
-    private static Author author(
+    /**
+     * Who made a write, as far as the stored values tell.
+     *
+     * @param before the object before it; null if there is none, or it is unknown
+     * @param changed as in {@link ObjectChanges#areas}
+     */
+    public static Author author(
             KeyChange change,
             @Nullable ObjectNode before,
             @Nullable ObjectNode after,
@@ -89,6 +99,21 @@ public final class Describer {
             return Authors.ofPut(before, after, changed);
         }
         return after != null || pair.key().startsWith("/registry/") ? Author.UNKNOWN : Author.PLAIN;
+    }
+
+    private static @Nullable Long stamp(ObjectNode object) {
+        String latest =
+                object.at("/metadata/managedFields")
+                        .valueStream()
+                        .map(entry -> Ref.text(entry, "/time"))
+                        .max(Comparator.naturalOrder())
+                        .orElse("");
+        try {
+            return latest.isEmpty() ? null : Instant.parse(latest).toEpochMilli();
+        } catch (DateTimeException | ArithmeticException e) {
+            // Anybody can write anything into etcd.
+            return null;
+        }
     }
 
     private static @Nullable String note(ObjectNode object, List<String> changed) {

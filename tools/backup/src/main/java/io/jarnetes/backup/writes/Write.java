@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param key as printable text
  * @param event created, changed or deleted
  * @param time when the console saw it, in ms since 1970; null if it was read from etcd's history
+ * @param stamp the latest time in the object's managedFields, which has whole seconds; null if it
+ *     has none, or is deleted
  * @param owner the controlling owner, or the object that an Event is about
  * @param root the top of the chain of owners, or the object itself
  * @param noise whether it only says that somebody is still alive
@@ -21,6 +23,7 @@ public record Write(
         String key,
         String event,
         @Nullable Long time,
+        @Nullable Long stamp,
         @Nullable Ref object,
         @Nullable Ref owner,
         @Nullable Ref root,
@@ -42,10 +45,11 @@ public record Write(
                         key,
                         event,
                         time,
+                        stamp,
                         object,
                         owner,
                         root,
-                        Author.of(request),
+                        author.confirmedBy(request),
                         request.command(),
                         changed,
                         note,

@@ -20,9 +20,9 @@ class AuthorsTest {
         ObjectNode created = pod("", "'spec':{}");
         String bound = "'spec':{'nodeName':'n'}";
         assertThat(Authors.ofPut(null, created, List.of()))
-                .isEqualTo(new Author("client", "kubectl-run", "object", false));
+                .isEqualTo(new Author("client", "kubectl-run", "", "object", false));
         assertThat(Authors.ofPut(created, pod("", bound), List.of("spec.nodeName")))
-                .isEqualTo(new Author("scheduler", "", "rule", true));
+                .isEqualTo(new Author("scheduler", "", "", "rule", true));
         assertThat(Authors.ofPut(created, pod("", "'spec':{'image':'b'}"), List.of("spec.image")))
                 .isEqualTo(Author.inferred("client", "kubectl-run"));
         assertThat(Authors.ofPut(created, pod("", "'spec':{'x':1}"), List.of("spec.x")))
@@ -45,6 +45,7 @@ class AuthorsTest {
                         null,
                         null,
                         null,
+                        null,
                         Author.inferred("controllers", ""),
                         Requests.Command.UNKNOWN,
                         List.of(),
@@ -53,16 +54,26 @@ class AuthorsTest {
                         null);
         assertThat(guessed.confirmedBy(Requests.NONE)).isEqualTo(guessed);
         assertThat(guessed.confirmedBy(_ -> request("admin", "kubectl/v1.34")).author())
-                .isEqualTo(new Author("client", "kubectl", "request", false));
+                .isEqualTo(new Author("client", "kubectl", "kubectl", "request", false));
         assertThat(Author.of(request("system:node:n1", "kubelet/v1")))
-                .isEqualTo(new Author("nodes", "n1", "request", false));
+                .isEqualTo(new Author("nodes", "n1", "n1", "request", false));
         assertThat(
                         Author.of(
                                 request(
                                         "system:serviceaccount:kube-system:generic-garbage-collector",
                                         "")))
                 .isEqualTo(
-                        new Author("controllers", "generic-garbage-collector", "request", false));
+                        new Author(
+                                "controllers",
+                                "generic-garbage-collector",
+                                "generic-garbage-collector",
+                                "request",
+                                false));
+        // `registry history` has only the object, so its name stays.
+        assertThat(
+                        Author.named("client", "kubectl-run")
+                                .confirmedBy(request("admin", "kubectl/v1")))
+                .isEqualTo(new Author("client", "kubectl-run", "kubectl", "request", false));
     }
 
     /** They use the administrator's kubeconfig, and Ripple would offer their writes as commands. */

@@ -8,6 +8,7 @@ import io.jarnetes.cluster.directory.Remembered;
 import io.jarnetes.cluster.spec.ClusterSpec;
 import io.jarnetes.cluster.text.ShellSyntax;
 import io.jarnetes.cluster.text.UserException;
+import io.jarnetes.cluster.up.EnvFile;
 import io.jarnetes.os.Folders;
 import io.jarnetes.os.Platform;
 import java.io.File;
@@ -91,11 +92,7 @@ public final class ChallengeFiles {
      * @throws UserException unless the directory is new, empty or a challenge's
      */
     public static FileChannel openLock(Path dataDir) throws IOException {
-        if (dataDir.toString().contains(File.pathSeparator)) {
-            throw new UserException(
-                    "%s has a \"%s\", which neither KUBECONFIG nor the PATH allows; choose another --data-dir"
-                            .formatted(dataDir, File.pathSeparator));
-        }
+        EnvFile.requireUsable(dataDir);
         if (Files.exists(dataDir) && !isUnused(dataDir) && !isChallenge(dataDir)) {
             throw new UserException(
                     "%s %s; choose another --data-dir"

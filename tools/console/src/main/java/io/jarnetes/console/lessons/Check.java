@@ -5,6 +5,7 @@ import io.jarnetes.console.raft.Cluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * What must hold after one block of a lesson. {@code checks.txt} describes its own format.
@@ -34,9 +35,14 @@ public record Check(String command, List<List<String>> conditions) {
         return typed.startsWith(command);
     }
 
-    /** The reason of the first condition that fails; empty if all hold. */
-    public Optional<String> whyNot(Cluster cluster, StoredValues values, Language language) {
-        try (Conditions judge = new Conditions(cluster, values, language)) {
+    /**
+     * The reason of the first condition that fails; empty if all hold.
+     *
+     * @param wasDeleted whether a key with a prefix has ever been deleted
+     */
+    public Optional<String> whyNot(
+            Cluster cluster, Predicate<String> wasDeleted, StoredValues values, Language language) {
+        try (Conditions judge = new Conditions(cluster, wasDeleted, values, language)) {
             return conditions.stream().flatMap(words -> judge.whyNot(words).stream()).findFirst();
         }
     }

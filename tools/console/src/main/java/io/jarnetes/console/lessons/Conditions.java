@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -24,6 +25,7 @@ final class Conditions implements AutoCloseable {
                     "etcdserver: (permission denied|user name is empty|user name not found)");
 
     private final Cluster cluster;
+    private final Predicate<String> wasDeleted;
     private final StoredValues values;
     private final Language language;
     private final List<Cluster.Member> members;
@@ -38,7 +40,9 @@ final class Conditions implements AutoCloseable {
         }
     }
 
-    Conditions(Cluster cluster, StoredValues values, Language language) {
+    Conditions(
+            Cluster cluster, Predicate<String> wasDeleted, StoredValues values, Language language) {
+        this.wasDeleted = wasDeleted;
         this.cluster = cluster;
         this.values = values;
         this.language = language;
@@ -52,7 +56,7 @@ final class Conditions implements AutoCloseable {
         } catch (Unmet e) {
             return Optional.ofNullable(e.getMessage());
         } catch (ClientException e) {
-            return Optional.of(Reason.NO_ANSWER.in(language, e.text()));
+            return Optional.of(Reason.NO_ANSWER.in(language, e.explanation()));
         }
     }
 
@@ -61,6 +65,7 @@ final class Conditions implements AutoCloseable {
             case "exists" -> stored(subject);
             case "absent" ->
                     require(reader().value(subject, 0).isEmpty(), Reason.STILL_THERE, subject);
+            case "deleted" -> deleted(subject);
             case "value" -> value(subject, String.join(" ", rest));
             case "field" -> field(subject, rest.getFirst(), rest.get(1));
             case "newer" ->
@@ -70,8 +75,11 @@ final class Conditions implements AutoCloseable {
                             subject);
             case "count" -> count(subject, Long.parseLong(rest.getFirst()));
             case "revision" -> revision(Long.parseLong(subject));
-            case "compacted" ->
-                    require(isCompacted(Long.parseLong(subject)), Reason.NOT_COMPACTED, subject);
+            case "term" ->
+                    require(
+                            status(newest()).term() >= Long.parseLong(subject),
+                            Reason.NOT_RESTARTED);
+            case "compacted" -> compacted(subject);
             case "smaller" -> smaller(Long.parseLong(subject));
             case "members" -> members(Integer.parseInt(subject));
             case "removed" -> require(find(subject).isEmpty(), Reason.STILL_MEMBER, subject);
@@ -105,6 +113,25 @@ final class Conditions implements AutoCloseable {
         return reader().value(key, 0).orElseThrow(() -> unmet(Reason.MISSING, key));
     }
 
+    private void deleted(String prefix) {
+        count(prefix, 0);
+        require(wasDeleted.test(prefix), Reason.NOT_DELETED, prefix);
+    }
+
+    /**
+     * @param what a revision, or a key, of which only the last write may be left
+     */
+    private void compacted(String what) {
+        long revision =
+                what.startsWith("/")
+                        ? reader().stored(what, 0)
+                                        .orElseThrow(() -> unmet(Reason.MISSING, what))
+                                        .revision()
+                                - 1
+                        : Long.parseLong(what);
+        require(isCompacted(revision), Reason.NOT_COMPACTED, revision);
+    }
+
     private void value(String key, String wanted) {
         String found = new String(stored(key), StandardCharsets.UTF_8);
         require(found.equals(wanted), Reason.OTHER_VALUE, key, shown(found), wanted);
@@ -121,7 +148,15 @@ final class Conditions implements AutoCloseable {
                             .orElse(node.path(name));
         }
         String found = node.isValueNode() ? node.asString() : "";
-        require(found.equals(wanted), Reason.OTHER_FIELD, key, path, shown(found), wanted);
+        boolean enough =
+                wanted.endsWith("+") && node.asLong(0) >= Long.parseLong(wanted.replace("+", ""));
+        require(
+                enough || found.equals(wanted),
+                Reason.OTHER_FIELD,
+                key,
+                path,
+                shown(found),
+                wanted);
     }
 
     private String created(String key) {

@@ -7,6 +7,7 @@ import io.jarnetes.console.http.ConsoleException.Code;
 import io.jarnetes.console.http.Feature;
 import io.jarnetes.console.http.Routes;
 import io.jarnetes.console.raft.Cluster;
+import io.jarnetes.console.store.Mirror;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -16,12 +17,14 @@ import tools.jackson.databind.node.ObjectNode;
 /** The list of lessons, their pages, and their checks. */
 public final class LessonRoutes implements Feature {
     private final @Nullable Cluster cluster;
+    private final Mirror mirror;
     private final StoredValues values;
 
     /**
      * @param cluster null for a snapshot file
      */
-    public LessonRoutes(@Nullable Cluster cluster, StoredValues values) {
+    public LessonRoutes(@Nullable Cluster cluster, Mirror mirror, StoredValues values) {
+        this.mirror = mirror;
         this.cluster = cluster;
         this.values = values;
     }
@@ -70,7 +73,7 @@ public final class LessonRoutes implements Feature {
         String why =
                 cluster == null
                         ? Reason.SNAPSHOT.in(language)
-                        : check.whyNot(cluster, values, language).orElse("");
+                        : check.whyNot(cluster, mirror::hasDeletion, values, language).orElse("");
         return Map.of("holds", why.isEmpty(), "why", why);
     }
 }

@@ -43,7 +43,7 @@ public final class PageTree {
                             + LessonFiles.INTRODUCTION
                             + "|"
                             + LessonFiles.ID
-                            + ")\\.md(#.*)?");
+                            + ")\\.md(?:#(.*))?");
 
     /** Deeper markup stays text, because the JSON writer and the page recurse. */
     private static final int MAX_NESTING = 32;
@@ -178,11 +178,15 @@ public final class PageTree {
             return into;
         }
         Language other = language == Language.ENGLISH ? Language.CHINESE : Language.ENGLISH;
-        return into.addObject()
-                .put("tag", "a")
-                .put("lesson", lesson.group(2))
-                .put("lang", lesson.group(1) == null ? language.tag : other.tag)
-                .putArray("children");
+        ObjectNode link =
+                into.addObject()
+                        .put("tag", "a")
+                        .put("lesson", lesson.group(2))
+                        .put("lang", lesson.group(1) == null ? language.tag : other.tag);
+        if (lesson.group(3) != null) {
+            link.put("section", lesson.group(3));
+        }
+        return link.putArray("children");
     }
 
     private void block(String info, String text, ArrayNode into) {

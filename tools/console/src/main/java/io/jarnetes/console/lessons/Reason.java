@@ -8,6 +8,9 @@ public enum Reason {
     NO_ANSWER("etcd can't be read: %s.", "無法讀取 etcd：%s。"),
     MISSING("The key %s doesn't exist.", "key %s 不存在。"),
     STILL_THERE("The key %s still exists.", "key %s 仍然存在。"),
+    NOT_DELETED(
+            "No key that begins with %s has been deleted, as far as the console has seen.",
+            "就主控台所見，還沒有以 %s 開頭的 key 被刪除。"),
     OTHER_VALUE("The key %s has the value \"%s\", not \"%s\".", "key %s 的值是「%s」，而不是「%s」。"),
     OTHER_FIELD("In %s, %s is \"%s\", not \"%s\".", "在 %s 中，%s 是「%s」，而不是「%s」。"),
     NOT_REPLACED("%s is still the old object.", "%s 仍然是原來的物件。"),
@@ -19,6 +22,7 @@ public enum Reason {
     TOO_FEW_WRITES(
             "Some writes are missing: the revision is %s, and should be at least %s.",
             "還有寫入沒有完成：revision 是 %s，應該至少是 %s。"),
+    NOT_RESTARTED("The member hasn't been restarted.", "member 還沒有重新啟動過。"),
     NOT_COMPACTED("Revision %s isn't compacted yet.", "revision %s 還沒有被壓縮。"),
     TOO_LARGE(
             "The database's file has %s bytes, and should have fewer than %s.",

@@ -2,6 +2,7 @@ package io.jarnetes.console.raft;
 
 import io.jarnetes.etcd.access.client.ClientConfig;
 import io.jarnetes.etcd.access.reader.MemberReader;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,23 +15,40 @@ import org.jspecify.annotations.Nullable;
 /** The members of any etcd, as they describe themselves to a client. */
 public final class Cluster implements AutoCloseable {
     private static final int MAX_MEMBERS = 32;
+    private static final long FRESH_NANOS = Duration.ofMillis(500).toNanos();
+    private static final long STALE_NANOS = Duration.ofSeconds(5).toNanos();
 
     /**
      * @param id 0 for an endpoint of a cluster that has never answered
      * @param name unique; the ID where the member's own name is missing or ambiguous
+     * @param started false for a member that was only added
      * @param status null if it doesn't answer
+     * @param refuses whether it answers, but only with the error
      */
     public record Member(
             long id,
             String name,
             @Nullable String endpoint,
+            boolean started,
             boolean learner,
             MemberReader.@Nullable Status status,
-            @Nullable String error) {}
+            @Nullable String error,
+            boolean refuses) {
+
+        /** Whether it has started once, but has no endpoint that may be asked. */
+        boolean isUnasked() {
+            return endpoint == null && started;
+        }
+    }
 
     private volatile ClientConfig config;
     private final Map<String, EndpointPoll> polls = new ConcurrentHashMap<>();
     private volatile List<MemberReader.Listed> listed = List.of();
+
+    private CompletableFuture<?> refresh = CompletableFuture.completedFuture(null);
+    private volatile Recent recent = new Recent(List.of(), System.nanoTime() - STALE_NANOS);
+
+    private record Recent(List<Member> members, long nanos) {}
 
     public Cluster(ClientConfig config) {
         this.config = config;
@@ -59,13 +77,35 @@ public final class Cluster implements AutoCloseable {
         closeAllBut(answers.stream().map(EndpointPoll.Answer::endpoint).toList());
         if (all.isEmpty()) {
             return answers.stream()
-                    .map(a -> new Member(0, a.endpoint(), a.endpoint(), false, null, a.error()))
+                    .map(a ->
+                            new Member(
+                                    0,
+                                    a.endpoint(),
+                                    a.endpoint(),
+                                    true,
+                                    false,
+                                    null,
+                                    a.error(),
+                                    a.refuses()))
                     .toList();
         }
         return all.stream()
                 .map(one -> member(one, name(one, all), answers))
                 .sorted(Comparator.comparing(Member::name))
                 .toList();
+    }
+
+    /** The last result, without waiting; empty if there is no recent one. It asks for the next. */
+    synchronized List<Member> recent() {
+        Recent last = recent;
+        long age = System.nanoTime() - last.nanos();
+        if (age >= FRESH_NANOS && refresh.isDone()) {
+            refresh =
+                    CompletableFuture.runAsync(
+                            () -> recent = new Recent(members(false), System.nanoTime()),
+                            Thread::startVirtualThread);
+        }
+        return age < STALE_NANOS ? last.members() : List.of();
     }
 
     private List<EndpointPoll.Answer> ask(List<String> endpoints, boolean patient) {
@@ -108,16 +148,19 @@ public final class Cluster implements AutoCloseable {
                         one.id(),
                         name,
                         answer.endpoint(),
+                        true,
                         one.learner(),
                         answer.status(),
-                        answer.error());
+                        answer.error(),
+                        answer.refuses());
             }
         }
         String why =
                 one.clientUrls().isEmpty()
                         ? "it has never started"
                         : "none of --endpoints leads to it";
-        return new Member(one.id(), name, null, one.learner(), null, why);
+        return new Member(
+                one.id(), name, null, !one.clientUrls().isEmpty(), one.learner(), null, why, false);
     }
 
     /** The caller closes it. */
@@ -134,7 +177,10 @@ public final class Cluster implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
+        // A refresh that is under way opens connections again, and no other may begin.
+        var _ = refresh.whenComplete((_, _) -> closeAllBut(List.of()));
+        refresh = new CompletableFuture<>();
         closeAllBut(List.of());
     }
 }

@@ -2,6 +2,7 @@ package io.jarnetes.console.raft;
 
 import io.jarnetes.base.Load;
 import io.jarnetes.etcd.access.client.ClientConfig;
+import io.jarnetes.etcd.access.client.ClientException;
 import io.jarnetes.etcd.access.reader.MemberReader;
 import java.time.Duration;
 import java.util.List;
@@ -26,13 +27,15 @@ final class EndpointPoll implements AutoCloseable {
 
     /**
      * @param id the member that has last answered here; 0 if none ever has
+     * @param refuses whether the error is the member's own answer, as to a user who isn't root
      */
     record Answer(
             String endpoint,
             long id,
             MemberReader.@Nullable Status status,
             List<MemberReader.Listed> members,
-            @Nullable String error) {}
+            @Nullable String error,
+            boolean refuses) {}
 
     private final ClientConfig config;
     private final String endpoint;
@@ -46,7 +49,7 @@ final class EndpointPoll implements AutoCloseable {
     EndpointPoll(ClientConfig config, String endpoint) {
         this.config = config;
         this.endpoint = endpoint;
-        last = new Answer(endpoint, 0, null, List.of(), null);
+        last = new Answer(endpoint, 0, null, List.of(), null, false);
         question = CompletableFuture.completedFuture(last);
     }
 
@@ -67,7 +70,7 @@ final class EndpointPoll implements AutoCloseable {
             return question.copy()
                     .completeOnTimeout(last, WAIT_NANOS - waited, TimeUnit.NANOSECONDS);
         }
-        Answer silent = new Answer(endpoint, last.id(), null, List.of(), "no answer");
+        Answer silent = new Answer(endpoint, last.id(), null, List.of(), "no answer", false);
         return question.copy()
                 .completeOnTimeout(silent, SILENT_NANOS - waited, TimeUnit.NANOSECONDS);
     }
@@ -77,7 +80,8 @@ final class EndpointPoll implements AutoCloseable {
         try {
             open = open == null ? connect(config, endpoint) : open;
             MemberReader.Status status = open.status();
-            return finish(open, new Answer(endpoint, status.id(), status, open.members(), null));
+            return finish(
+                    open, new Answer(endpoint, status.id(), status, open.members(), null, false));
         } catch (RuntimeException e) {
             // A new client finds a member that comes back at once; the old one would back off.
             if (open != null) {
@@ -88,7 +92,9 @@ final class EndpointPoll implements AutoCloseable {
     }
 
     static MemberReader connect(ClientConfig config, String endpoint) {
-        return new MemberReader(config, endpoint, Load.stretch(ANSWER_LIMIT));
+        MemberReader made = new MemberReader(config, endpoint, Load.stretch(ANSWER_LIMIT));
+        made.failFast();
+        return made;
     }
 
     private synchronized @Nullable MemberReader takeReader() {
@@ -98,7 +104,9 @@ final class EndpointPoll implements AutoCloseable {
     }
 
     private synchronized Answer failed(RuntimeException e) {
-        return finish(null, new Answer(endpoint, last.id(), null, List.of(), e.getMessage()));
+        String why = e instanceof ClientException failure ? failure.explanation() : e.getMessage();
+        boolean refuses = e instanceof ClientException failure && failure.isRefusal();
+        return finish(null, new Answer(endpoint, last.id(), null, List.of(), why, refuses));
     }
 
     private synchronized Answer finish(@Nullable MemberReader open, Answer answer) {

@@ -26,6 +26,27 @@ final class EventJson {
         };
     }
 
+    /** Heartbeats and reads would fill a replay. */
+    static boolean isRoutine(ProbeEvent event) {
+        return event instanceof ProbeEvent.Message message
+                && (message.type().startsWith("MsgHeartbeat")
+                        || message.type().startsWith("MsgReadIndex"));
+    }
+
+    /** Who reports an event that {@link #isShown}. */
+    static String member(ProbeEvent event) {
+        return switch (event) {
+            case ProbeEvent.RoleChanged e -> e.member();
+            case ProbeEvent.Voted e -> e.member();
+            case ProbeEvent.Message e -> e.member();
+            case ProbeEvent.Appended e -> e.member();
+            case ProbeEvent.Committed e -> e.member();
+            case ProbeEvent.Applied e -> e.member();
+            case ProbeEvent.Fault e -> e.member();
+            default -> throw new IllegalArgumentException("not an event of raft: " + event);
+        };
+    }
+
     static ObjectNode of(ProbeEvent event, MemberNames names) {
         return switch (event) {
             case ProbeEvent.RoleChanged e ->
@@ -60,7 +81,8 @@ final class EventJson {
                 .put("term", e.term())
                 .put("index", e.index())
                 .put("entries", e.entries())
-                .put("reject", e.reject());
+                .put("reject", e.reject())
+                .put("routine", isRoutine(e));
     }
 
     private static ObjectNode begin(String type, String member) {

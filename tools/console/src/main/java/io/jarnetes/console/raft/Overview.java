@@ -1,5 +1,7 @@
 package io.jarnetes.console.raft;
 
+import io.jarnetes.base.probe.Consensus;
+import io.jarnetes.base.probe.Consensus.Voter;
 import io.jarnetes.base.probe.MemberAction;
 import io.jarnetes.base.probe.MemberState;
 import io.jarnetes.base.probe.MemberState.Run;
@@ -56,7 +58,8 @@ final class Overview {
         names = new MemberNames(own);
         for (MemberState state : own) {
             Cluster.Member silent =
-                    new Cluster.Member(state.id(), state.name(), null, false, null, null);
+                    new Cluster.Member(
+                            state.id(), state.name(), null, true, false, null, null, false);
             rows.add(
                     new Row(
                             asked.stream()
@@ -102,17 +105,35 @@ final class Overview {
                 .findFirst();
     }
 
-    boolean hasQuorum() {
-        return leader().isPresent() && voters().filter(this::mayTakePart).count() >= majority();
+    /** Empty if there are no members, or they refuse to tell. */
+    Optional<Consensus> consensus() {
+        boolean refused =
+                rows.stream().anyMatch(row -> row.asked().refuses())
+                        && rows.stream().allMatch(row -> row.own() == null && row.status() == null);
+        return rows.isEmpty() || refused
+                ? Optional.empty()
+                : Optional.of(
+                        Consensus.of(voters().map(Overview::voter).toList(), leader().isPresent()));
+    }
+
+    private static Voter voter(Row row) {
+        if (row.own() instanceof MemberState own) {
+            return Voter.of(own.run() == Run.RUNNING, own.cut());
+        }
+        if (row.status() != null) {
+            return Voter.CONNECTED;
+        }
+        return row.asked().isUnasked() ? Voter.UNASKED : Voter.UNKNOWN;
+    }
+
+    boolean isLed() {
+        return consensus().orElse(null) == Consensus.LED;
     }
 
     /** Where to ask for this member to lead; empty if that makes no sense now. */
     Optional<String> handOverAt(Row target) {
         boolean fit =
-                hasQuorum()
-                        && mayTakePart(target)
-                        && target.leader() != 0
-                        && !target.asked().learner();
+                isLed() && mayTakePart(target) && target.leader() != 0 && !target.asked().learner();
         return leader().filter(leader -> fit && !leader.equals(target))
                 .map(leader -> leader.asked().endpoint());
     }

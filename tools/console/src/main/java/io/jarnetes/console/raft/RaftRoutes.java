@@ -1,5 +1,6 @@
 package io.jarnetes.console.raft;
 
+import io.jarnetes.base.probe.Consensus;
 import io.jarnetes.base.probe.MemberAction;
 import io.jarnetes.base.probe.MemberState;
 import io.jarnetes.base.probe.Probe;
@@ -8,12 +9,13 @@ import io.jarnetes.console.http.ConsoleException;
 import io.jarnetes.console.http.ConsoleException.Code;
 import io.jarnetes.console.http.Feature;
 import io.jarnetes.console.http.Routes;
+import io.jarnetes.console.store.Commands;
+import io.jarnetes.console.store.State;
 import io.jarnetes.etcd.access.client.ClientException;
 import io.jarnetes.etcd.access.reader.MemberReader;
-import io.jarnetes.text.Shell;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -27,6 +29,7 @@ public final class RaftRoutes implements Feature {
     private final @Nullable Cluster cluster;
     private final @Nullable Probe probe;
     private final Recorder recorder;
+    private final Commands commands;
     private final boolean readOnly;
 
     /**
@@ -34,7 +37,12 @@ public final class RaftRoutes implements Feature {
      * @param probe null unless the members run in this process
      */
     public RaftRoutes(
-            @Nullable Cluster cluster, @Nullable Probe probe, Recorder recorder, boolean readOnly) {
+            @Nullable Cluster cluster,
+            @Nullable Probe probe,
+            Recorder recorder,
+            Commands commands,
+            boolean readOnly) {
+        this.commands = commands;
         this.cluster = cluster;
         this.probe = probe;
         this.recorder = recorder;
@@ -45,6 +53,7 @@ public final class RaftRoutes implements Feature {
     public void addTo(Routes routes) {
         routes.get("/api/raft", _ -> state());
         routes.get("/api/raft/events", this::events);
+        routes.get("/api/raft/replay", this::replay);
         routes.post("/api/raft/action", call -> Map.of("command", act(call.body())));
     }
 
@@ -56,6 +65,15 @@ public final class RaftRoutes implements Feature {
         return new Overview(cluster == null ? List.of() : cluster.members(false), own());
     }
 
+    /** This never waits for a member. Empty if their state isn't known. */
+    public Optional<Consensus> consensus() {
+        return new Overview(cluster == null ? List.of() : cluster.recent(), own()).consensus();
+    }
+
+    public List<MemberFault> faults() {
+        return MemberFault.of(own());
+    }
+
     private ObjectNode state() {
         Overview overview = overview();
         ObjectNode json =
@@ -63,7 +81,9 @@ public final class RaftRoutes implements Feature {
                         .objectNode()
                         .put("now", recorder.millis(System.nanoTime()))
                         .put("leader", overview.leader().map(Overview.Row::name).orElse(null))
-                        .put("quorum", overview.hasQuorum())
+                        .put(
+                                "status",
+                                overview.consensus().map(State::word).orElse(State.UNREADABLE))
                         .put("majority", overview.majority())
                         .put("inProcess", probe != null)
                         .put("unavailable", cluster == null ? "snapshot" : null);
@@ -97,10 +117,8 @@ public final class RaftRoutes implements Feature {
                 .put("enabled", !readOnly);
     }
 
-    /** etcdctl refuses {@code --endpoints} where the variable is set, as it is in all lessons. */
-    private static String moveCommand(String leader, Overview.Row target) {
-        return "ETCDCTL_ENDPOINTS=%s etcdctl move-leader %x"
-                .formatted(Shell.quoted(leader), target.asked().id());
+    private String moveCommand(String leader, Overview.Row target) {
+        return commands.moveLeader(leader, target.asked().id());
     }
 
     private Map<String, Object> events(Call call) {
@@ -108,14 +126,29 @@ public final class RaftRoutes implements Feature {
         long cursor = call.number("after", 0, 0, Long.MAX_VALUE);
         Recorder.Page page = recorder.after(cursor, heartbeats, EventJson::isShown, MAX_EVENTS);
         MemberNames names = new MemberNames(own());
-        List<ObjectNode> events = new ArrayList<>();
-        for (Recorder.Numbered each : page.events()) {
-            events.add(
-                    EventJson.of(each.event(), names)
-                            .put("seq", each.seq())
-                            .put("at", recorder.millis(each.event().nanos())));
-        }
+        List<ObjectNode> events =
+                page.events().stream().map(each -> json(each, page, names)).toList();
         return Map.of("next", page.next(), "skipped", page.skipped(), "events", events);
+    }
+
+    private Map<String, Object> replay(Call call) {
+        long start = call.number("start", 1, 1, Long.MAX_VALUE);
+        List<MemberState> now = own();
+        MemberNames names = new MemberNames(now);
+        Recorder.Page page = recorder.forReplay(start);
+        List<ObjectNode> steps =
+                Replay.steps(now, page.events(), start).stream()
+                        .map(step ->
+                                json(step.event(), page, names).putPOJO("members", step.members()))
+                        .toList();
+        return Map.of("steps", steps);
+    }
+
+    private ObjectNode json(Recorder.Numbered each, Recorder.Page page, MemberNames names) {
+        return EventJson.of(each.event(), names)
+                .put("seq", each.seq())
+                .put("at", recorder.millis(each.event().nanos()))
+                .put("lost", page.undelivered().contains(each.seq()));
     }
 
     private String act(JsonNode body) {

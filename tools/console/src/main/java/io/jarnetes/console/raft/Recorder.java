@@ -11,6 +11,9 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +25,13 @@ public final class Recorder implements Consumer<ProbeEvent>, Requests {
 
     private static final int MAX_HEARTBEATS = 2_048;
     private static final int MAX_MILESTONES = 200;
+
+    /** How many events after a milestone are kept for its replay, with room for the arrivals. */
+    private static final int EPISODE_EVENTS = 4 * Replay.MAX_STEPS;
+
+    /** Enough for the last ten elections. */
+    private static final int MAX_EPISODE_EVENTS = 20 * EPISODE_EVENTS;
+
     private static final int MAX_REVISIONS = MAX_EVENTS / 8;
 
     /**
@@ -31,8 +41,9 @@ public final class Recorder implements Consumer<ProbeEvent>, Requests {
 
     /**
      * @param next the number of the latest event, to be given as {@code after} next time
+     * @param undelivered the numbers of the messages that haven't arrived, except routine ones
      */
-    record Page(long next, long skipped, List<Numbered> events) {}
+    record Page(long next, long skipped, List<Numbered> events, Set<Long> undelivered) {}
 
     private final long originMillis = System.currentTimeMillis();
     private final long originNanos = System.nanoTime();
@@ -40,9 +51,12 @@ public final class Recorder implements Consumer<ProbeEvent>, Requests {
     private final Deque<Numbered> milestones = new ArrayDeque<>();
     private final Deque<Numbered> heartbeats = new ArrayDeque<>();
     private final Deque<Numbered> others = new ArrayDeque<>();
+    private final Deque<Numbered> episodes = new ArrayDeque<>();
+    private final Deliveries deliveries = new Deliveries();
     private final LinkedHashMap<Long, Long> appliedNanos = new LinkedHashMap<>();
     private final LinkedHashMap<Long, ProbeEvent.Request> requests = new LinkedHashMap<>();
     private long last;
+    private int episodeLeft;
 
     @Override
     public void accept(ProbeEvent event) {
@@ -60,12 +74,29 @@ public final class Recorder implements Consumer<ProbeEvent>, Requests {
             default -> {}
         }
         Numbered numbered = new Numbered(++last, event);
+        if (isReplayed(event)) {
+            keepForReplay(numbered);
+        }
         if (isMilestone(event)) {
             add(milestones, MAX_MILESTONES, numbered);
         } else if (event instanceof ProbeEvent.Message m && m.type().startsWith("MsgHeartbeat")) {
             add(heartbeats, MAX_HEARTBEATS, numbered);
         } else {
             add(others, MAX_EVENTS, numbered);
+        }
+    }
+
+    private static boolean isReplayed(ProbeEvent event) {
+        return EventJson.isShown(event) && !EventJson.isRoutine(event);
+    }
+
+    private void keepForReplay(Numbered numbered) {
+        if (numbered.event() instanceof ProbeEvent.Message message) {
+            deliveries.add(numbered.seq(), message);
+        }
+        episodeLeft = isMilestone(numbered.event()) ? EPISODE_EVENTS : Math.max(0, episodeLeft - 1);
+        if (episodeLeft > 0) {
+            add(episodes, MAX_EPISODE_EVENTS, numbered);
         }
     }
 
@@ -133,7 +164,30 @@ public final class Recorder implements Consumer<ProbeEvent>, Requests {
         int skipped = Math.clamp((long) page.size() + rest.size() - limit, 0, rest.size());
         page.addAll(rest.subList(skipped, rest.size()));
         page.sort(Comparator.comparingLong(Numbered::seq));
-        return new Page(next, skipped, page);
+        return new Page(next, skipped, page, lock.get(deliveries::undelivered));
+    }
+
+    /**
+     * All milestones, and the events that follow one event without a gap, in order. That one is
+     * missing if they are no longer kept.
+     */
+    Page forReplay(long start) {
+        List<Numbered> details = new ArrayList<>();
+        SortedMap<Long, Numbered> all = new TreeMap<>();
+        long next =
+                lock.get(() -> {
+                    boolean recent = others.size() < MAX_EVENTS || others.getFirst().seq() <= start;
+                    if (recent || (!episodes.isEmpty() && episodes.getFirst().seq() <= start)) {
+                        milestones.forEach(each -> all.put(each.seq(), each));
+                        copy(recent ? others : episodes, start - 1, details);
+                    }
+                    return last;
+                });
+        details.reversed().stream()
+                .filter(each -> isReplayed(each.event()))
+                .limit(EPISODE_EVENTS)
+                .forEach(each -> all.put(each.seq(), each));
+        return new Page(next, 0, List.copyOf(all.values()), lock.get(deliveries::undelivered));
     }
 
     private static void copy(Deque<Numbered> ring, long after, List<Numbered> into) {

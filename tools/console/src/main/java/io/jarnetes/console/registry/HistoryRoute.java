@@ -7,7 +7,6 @@ import io.jarnetes.backup.writes.Write;
 import io.jarnetes.console.http.Call;
 import io.jarnetes.console.http.Feature;
 import io.jarnetes.console.http.Routes;
-import io.jarnetes.console.store.Commands;
 import io.jarnetes.console.store.Mirror;
 import io.jarnetes.console.store.State;
 import io.jarnetes.etcd.access.reader.KeyChange;
@@ -19,7 +18,7 @@ import java.util.Deque;
 import java.util.List;
 
 /** The writes of one key that etcd still has: the journal's, and earlier ones read one by one. */
-public record HistoryRoute(StoreReader store, Mirror mirror, Describer describer, Commands commands)
+public record HistoryRoute(StoreReader store, Mirror mirror, Describer describer)
         implements Feature {
     private static final int MAX_WRITES = 500;
     private static final long MAX_READ_BYTES = 16 << 20;
@@ -27,12 +26,7 @@ public record HistoryRoute(StoreReader store, Mirror mirror, Describer describer
     /**
      * @param complete whether it begins with the key's creation
      */
-    record History(
-            String key,
-            List<Write> writes,
-            long compacted,
-            boolean complete,
-            List<String> commands) {}
+    record History(String key, List<Write> writes, long compacted, boolean complete) {}
 
     @Override
     public void addTo(Routes routes) {
@@ -52,8 +46,7 @@ public record HistoryRoute(StoreReader store, Mirror mirror, Describer describer
                 KeyText.of(key),
                 writes.reversed(),
                 compacted,
-                writes.getLast().event().equals("created"),
-                commands.history(key, Math.max(1, compacted)));
+                writes.getLast().event().equals("created"));
     }
 
     /** Salvaged writes can share a revision, so they can't be read by their revisions. */

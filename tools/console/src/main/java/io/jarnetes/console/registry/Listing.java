@@ -8,6 +8,7 @@ import io.jarnetes.etcd.access.reader.Pair;
 import io.jarnetes.etcd.access.reader.StoreReader;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class Listing implements KeyTaker {
     private final String prefix;
     private final List<Term> searched;
-    private final String after;
+    private final String from;
     private final int limit;
 
     /** The first children; one more than the limit tells that there is another page. */
@@ -49,12 +50,12 @@ final class Listing implements KeyTaker {
 
     /**
      * @param searched all must match a key; with any, there are no folders
-     * @param after the last key of the page before
+     * @param from the page begins with this key, or with the folder that it is in
      */
-    Listing(String prefix, List<Term> searched, String after, int limit) {
+    Listing(String prefix, List<Term> searched, String from, int limit) {
         this.prefix = prefix;
         this.searched = searched;
-        this.after = after;
+        this.from = Objects.requireNonNullElse(folder(from), from);
         this.limit = limit;
     }
 
@@ -87,7 +88,7 @@ final class Listing implements KeyTaker {
 
     private void addToChild(String key, @Nullable Pair pair, int live, long revision) {
         count += live;
-        if (key.compareTo(after) <= 0
+        if (key.compareTo(from) < 0
                 || (children.size() > limit && key.compareTo(children.lastKey()) > 0)) {
             return;
         }
@@ -112,8 +113,9 @@ final class Listing implements KeyTaker {
         return count;
     }
 
-    boolean hasMore() {
-        return children.size() > limit;
+    /** The first key of the next page; null if this is the last. */
+    @Nullable String next() {
+        return children.size() > limit ? KeyText.of(children.lastKey()) : null;
     }
 
     List<Entry> entries(StoreReader store) {

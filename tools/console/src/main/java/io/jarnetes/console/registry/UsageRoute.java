@@ -9,7 +9,6 @@ import io.jarnetes.backup.values.RegistryNames;
 import io.jarnetes.console.http.Call;
 import io.jarnetes.console.http.Feature;
 import io.jarnetes.console.http.Routes;
-import io.jarnetes.console.store.Commands;
 import io.jarnetes.console.store.HeapShare;
 import io.jarnetes.console.store.Mirror;
 import io.jarnetes.etcd.access.reader.SnapshotReader;
@@ -35,7 +34,6 @@ public final class UsageRoute implements Feature {
     private final StoreReader store;
     private final StoredValues values;
     private final Mirror mirror;
-    private final Commands commands;
 
     private @Nullable Usage usage;
     private @Nullable RuntimeException failure;
@@ -49,14 +47,12 @@ public final class UsageRoute implements Feature {
      * @param percent of the measurement that is running; null if none is
      * @param large whether it is measured only on request
      */
-    record Answer(
-            @Nullable Usage usage, @Nullable Long percent, boolean large, List<String> commands) {}
+    record Answer(@Nullable Usage usage, @Nullable Long percent, boolean large) {}
 
-    public UsageRoute(StoreReader store, StoredValues values, Mirror mirror, Commands commands) {
+    public UsageRoute(StoreReader store, StoredValues values, Mirror mirror) {
         this.store = store;
         this.values = values;
         this.mirror = mirror;
-        this.commands = commands;
     }
 
     @Override
@@ -84,7 +80,7 @@ public final class UsageRoute implements Feature {
         if (usage == null && failure != null) {
             throw failure;
         }
-        return new Answer(usage, running ? Long.valueOf(percent) : null, large, commands.usage());
+        return new Answer(usage, running ? Long.valueOf(percent) : null, large);
     }
 
     private void run(long revision, boolean asked) {

@@ -3,7 +3,6 @@ package io.jarnetes.console.registry;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues;
 import io.jarnetes.apiserver.server.storage.codec.StoredValues.Encoding;
 import io.jarnetes.backup.salvage.Marks;
-import io.jarnetes.backup.salvage.SalvagedStore;
 import io.jarnetes.backup.values.Difference;
 import io.jarnetes.backup.values.KeyText;
 import io.jarnetes.backup.values.Masks;
@@ -15,7 +14,6 @@ import io.jarnetes.console.http.ConsoleException;
 import io.jarnetes.console.http.ConsoleException.Code;
 import io.jarnetes.console.http.Feature;
 import io.jarnetes.console.http.Routes;
-import io.jarnetes.console.store.Commands;
 import io.jarnetes.console.store.Mirror;
 import io.jarnetes.console.store.State;
 import io.jarnetes.etcd.access.reader.KeyChange;
@@ -27,12 +25,10 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A key's value: as text, as raw bytes, and as a difference. */
-public record ValueRoutes(
-        StoreReader store, StoredValues values, Mirror mirror, Commands commands, boolean readOnly)
+public record ValueRoutes(StoreReader store, StoredValues values, Mirror mirror, boolean readOnly)
         implements Feature {
     private static final int MAX_TEXT_CHARS = 256 << 10;
     private static final int MAX_RAW_BYTES = 64 << 10;
@@ -58,8 +54,7 @@ public record ValueRoutes(
             String text,
             String language,
             boolean truncated,
-            @Nullable String problem,
-            List<String> commands) {}
+            @Nullable String problem) {}
 
     record Raw(
             String key,
@@ -67,9 +62,11 @@ public record ValueRoutes(
             int bytes,
             String base64,
             boolean masked,
-            boolean truncated,
-            List<String> commands) {}
+            boolean truncated) {}
 
+    /**
+     * @param compacted whether only the console still has both sides
+     */
     record Diff(
             String key,
             long from,
@@ -79,16 +76,7 @@ public record ValueRoutes(
             boolean masked,
             boolean truncated,
             @Nullable String problem,
-            List<String> commands) {}
-
-    /**
-     * @param readAt the revision at which a command finds the pair
-     */
-    private record Found(Pair pair, long readAt, @Nullable Long deletedAt) {
-        byte[] stored() {
-            return Objects.requireNonNull(pair.value());
-        }
-    }
+            boolean compacted) {}
 
     @Override
     public void addTo(Routes routes) {
@@ -98,7 +86,7 @@ public record ValueRoutes(
     }
 
     private Shown object(Call call) {
-        Found found = find(call);
+        Lookup.Found found = find(call);
         Pair pair = found.pair();
         Value value = Value.of(pair, values);
         ValueText printer = printer(call, value.secret());
@@ -123,12 +111,11 @@ public record ValueRoutes(
                 text.substring(0, Math.min(text.length(), MAX_TEXT_CHARS)),
                 value.object() == null ? "text" : "yaml",
                 text.length() > MAX_TEXT_CHARS,
-                value.problem(),
-                commands.object(pair.key(), found.readAt(), printer.managedFields()));
+                value.problem());
     }
 
     private Raw raw(Call call) {
-        Found found = find(call);
+        Lookup.Found found = find(call);
         Pair pair = found.pair();
         boolean masked = printer(call, Value.of(pair, values).secret()).masked();
         int shown = masked ? Masks.harmlessBytes(found.stored()) : pair.valueBytes();
@@ -140,8 +127,7 @@ public record ValueRoutes(
                         .encodeToString(
                                 Arrays.copyOf(found.stored(), Math.min(shown, MAX_RAW_BYTES))),
                 masked,
-                shown > MAX_RAW_BYTES,
-                commands.raw(pair.key(), found.readAt()));
+                shown > MAX_RAW_BYTES);
     }
 
     private Diff diff(Call call) {
@@ -174,7 +160,7 @@ public record ValueRoutes(
                 printer.masked(),
                 difference.truncated(),
                 problem,
-                commands.diff(key, from, to, printer.managedFields()));
+                from < state.compacted());
     }
 
     /** The change at exactly this revision, if the journal has both of its sides. */
@@ -201,37 +187,8 @@ public record ValueRoutes(
         return new ValueText(secret && !reveal, call.flag("managedFields"));
     }
 
-    /** The key at the revision, or as it was before its deletion. */
-    private Found find(Call call) {
-        String key = Reads.key(call);
-        long revision = Reads.revision(call, "rev");
-        long compacted = mirror.awaitKeys(revision).compacted();
-        // A write from before a compaction is still there if it was the key's last one by then.
-        long at = revision == 0 ? 0 : Math.max(revision, compacted);
-        Pair pair = store.get(key, at);
-        if (at > revision && (pair == null || pair.revision() > revision)) {
-            throw Reads.compacted();
-        }
-        if (pair != null) {
-            return new Found(pair, at, null);
-        }
-        long now = mirror.awaitJournal(revision).revision();
-        long deletedAt = deletion(key, revision == 0 ? now : revision);
-        pair = deletedAt > compacted ? store.get(key, deletedAt - 1) : null;
-        if (pair == null) {
-            throw Reads.missing(key, revision);
-        }
-        return new Found(pair, deletedAt - 1, deletedAt);
-    }
-
-    /** When a key that is gone at this revision was deleted; 0 if that isn't known. */
-    private long deletion(String key, long revision) {
-        if (store instanceof SalvagedStore salvaged) {
-            // The deletion may be much older than the journal.
-            return salvaged.deletion(key, revision);
-        }
-        KeyChange last = mirror.lastChange(key, revision);
-        return last != null && last.after().deleted() ? last.after().revision() : 0;
+    private Lookup.Found find(Call call) {
+        return new Lookup(store, mirror).find(Reads.key(call), Reads.revision(call, "rev"));
     }
 
     private Lease lease(long id) {

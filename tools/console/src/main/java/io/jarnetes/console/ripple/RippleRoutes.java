@@ -4,12 +4,11 @@ import io.jarnetes.backup.writes.Write;
 import io.jarnetes.console.http.Call;
 import io.jarnetes.console.http.Feature;
 import io.jarnetes.console.http.Routes;
-import io.jarnetes.console.store.Commands;
 import io.jarnetes.console.store.Mirror;
 import java.util.List;
 
 /** Answers from the journal alone, so it works while etcd is away. */
-public record RippleRoutes(Mirror mirror, Commands commands) implements Feature {
+public record RippleRoutes(Mirror mirror) implements Feature {
     private static final int USUAL_WRITES = 500;
     private static final int MAX_WRITES = 2000;
     private static final int MAX_STARTS = 50;
@@ -18,13 +17,7 @@ public record RippleRoutes(Mirror mirror, Commands commands) implements Feature 
      * @param noise how many heartbeats were folded away
      * @param omitted how many other writes were beyond the limit
      */
-    record Ripple(
-            List<Write> writes,
-            int noise,
-            int omitted,
-            long oldest,
-            long revision,
-            List<String> commands) {}
+    record Ripple(List<Write> writes, int noise, int omitted, long oldest, long revision) {}
 
     record Starts(List<Start> writes) {}
 
@@ -57,8 +50,7 @@ public record RippleRoutes(Mirror mirror, Commands commands) implements Feature 
                 all.size() - wanted.size(),
                 omitted,
                 excerpt.oldest(),
-                excerpt.head(),
-                commands.writes(from));
+                excerpt.head());
     }
 
     private Starts starts() {

@@ -2,7 +2,9 @@ package io.jarnetes.console.store;
 
 import io.jarnetes.backup.salvage.SalvagedStore;
 import io.jarnetes.backup.writes.Describer;
+import io.jarnetes.backup.writes.Write;
 import io.jarnetes.base.log.Log;
+import io.jarnetes.base.probe.Consensus;
 import io.jarnetes.console.store.Journal.Entry;
 import io.jarnetes.etcd.access.reader.KeyChange;
 import io.jarnetes.etcd.access.reader.Pair;
@@ -15,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +34,8 @@ public final class Follower implements AutoCloseable {
     /** A member with a leader that is behind us this often has a shorter history than ours. */
     private static final int MAX_TIMES_BEHIND = 12;
 
+    private static final String FIRST_NAMESPACE = "/registry/namespaces/kube-system";
+
     private final StoreReader store;
     private final Describer describer;
     private final Mirror mirror;
@@ -43,6 +48,8 @@ public final class Follower implements AutoCloseable {
 
     private long cluster;
     private @Nullable Pair lastSeen;
+    private String plainIdentity = "";
+    private boolean foundEmpty;
     private int timesBehind;
     private int failures;
 
@@ -77,7 +84,7 @@ public final class Follower implements AutoCloseable {
     private void broke(Throwable e) {
         log.error("The console can't follow etcd", "err", e);
         mirror.report(
-                Mirror.UNREACHABLE,
+                State.UNREADABLE,
                 e instanceof KeyIndex.FullException
                         ? e.getMessage()
                         : "the console failed; its log says why");
@@ -88,7 +95,7 @@ public final class Follower implements AutoCloseable {
             loadedAt = 0;
         } else if (e.reason() != Reason.FUTURE_REVISION && ++failures > 1) {
             // The first failure may only be the change to another member.
-            mirror.report(Mirror.UNREACHABLE, explained(e));
+            mirror.report(State.UNREADABLE, explained(e));
         }
     }
 
@@ -135,6 +142,7 @@ public final class Follower implements AutoCloseable {
         } catch (ReadException e) {
             if (e.reason() == Reason.FUTURE_REVISION) {
                 report(position);
+                foundEmpty |= position.revision() == 1;
                 if (position.hasLeader() && ++timesBehind > MAX_TIMES_BEHIND) {
                     return false;
                 }
@@ -157,6 +165,12 @@ public final class Follower implements AutoCloseable {
         KeyIndex keys = new KeyIndex();
         long at = store.keys("", 0, keys::apply);
         long compacted = store.compacted(0, at);
+        Pair namespace = store.get(FIRST_NAMESPACE, at);
+        if (namespace == null) {
+            identify(position);
+        } else {
+            identify(describer.describe(new KeyChange(null, namespace), null));
+        }
         // Revision 1 is the empty store.
         mirror.load(keys, at, compacted, Math.max(Math.max(1, compacted), at - EARLIER_REVISIONS));
         loadedAt = at;
@@ -166,12 +180,25 @@ public final class Follower implements AutoCloseable {
     }
 
     private void report(Position position) {
-        if (position.hasLeader()) {
-            mirror.report("ok", null);
-        } else {
-            mirror.report(
-                    "no-quorum",
-                    "etcd has no leader and takes no writes; this is what one member knows");
+        // One member can't tell an election from a lost quorum.
+        mirror.report(State.word(position.hasLeader() ? Consensus.LED : Consensus.ELECTING), null);
+    }
+
+    /**
+     * etcd derives its cluster ID from its flags, so a new cluster has the old one's. Kubernetes
+     * has an identity that outlasts restarts. Any other cluster is new if we have found it empty.
+     */
+    private void identify(Position position) {
+        if (plainIdentity.isEmpty() || position.cluster() != cluster || foundEmpty) {
+            plainIdentity = UUID.randomUUID().toString();
+        }
+        foundEmpty = false;
+        mirror.identify(plainIdentity);
+    }
+
+    private void identify(Write write) {
+        if (write.key().equals(FIRST_NAMESPACE) && write.object() != null) {
+            mirror.identify(write.object().uid());
         }
     }
 
@@ -186,6 +213,7 @@ public final class Follower implements AutoCloseable {
                             describer.describe(
                                     change, change.after().revision() > loadedAt ? now : null)));
         }
+        entries.forEach(entry -> identify(entry.write));
         mirror.add(entries);
         if (changes.isEmpty() && store instanceof SalvagedStore) {
             mirror.skipLostRevisions();

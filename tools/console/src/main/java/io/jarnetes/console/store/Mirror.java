@@ -22,8 +22,6 @@ import org.jspecify.annotations.Nullable;
  * at once, and the journal catches up with them afterwards.
  */
 public final class Mirror {
-    static final String LOADING = "loading";
-    public static final String UNREACHABLE = "unreachable";
 
     private static final Duration LOADING_WAIT = Duration.ofSeconds(10);
 
@@ -33,7 +31,8 @@ public final class Mirror {
     private final Requests requests;
     private KeyIndex keys = new KeyIndex();
     private Journal journal = new Journal(0, HeapShare.factor());
-    private String status = LOADING;
+    private String status = State.LOADING;
+    private String cluster = "";
     private @Nullable String message;
     private long revision;
     private long compacted;
@@ -84,8 +83,17 @@ public final class Mirror {
         notifyAll();
     }
 
+    synchronized void identify(String identity) {
+        cluster = identity;
+    }
+
     synchronized void compactedAt(long at) {
         compacted = at;
+    }
+
+    /** The first revision of which the journal has all writes. */
+    public synchronized long firstWrite() {
+        return journal.base() + 1;
     }
 
     synchronized long head() {
@@ -101,7 +109,8 @@ public final class Mirror {
                 Math.max(1, compacted),
                 keys.size(),
                 epoch,
-                caughtUp());
+                caughtUp(),
+                cluster);
     }
 
     private boolean caughtUp() {
@@ -141,7 +150,7 @@ public final class Mirror {
         long end = System.nanoTime() + Load.stretch(limit).toNanos();
         try {
             while (!condition.getAsBoolean()
-                    && !status.equals(UNREACHABLE)
+                    && !status.equals(State.UNREADABLE)
                     && end - System.nanoTime() > 0) {
                 TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
             }
@@ -194,6 +203,14 @@ public final class Mirror {
         return last.values().stream().filter(Pair::deleted).toList();
     }
 
+    /** Whether the journal has the deletion of a key with this prefix, even a compacted one. */
+    public synchronized boolean hasDeletion(String prefix) {
+        awaitJournal(0);
+        return journal.newestFirst().stream()
+                .anyMatch(
+                        entry -> entry.change.after().deleted() && entry.key().startsWith(prefix));
+    }
+
     /** The journal's last change of a key up to a revision. */
     public synchronized @Nullable KeyChange lastChange(String key, long at) {
         return entriesOf(key)
@@ -219,6 +236,6 @@ public final class Mirror {
                         .takeWhile(entry -> entry.revision() >= from)
                         .map(entry -> entry.confirmedBy(requests))
                         .toList();
-        return new Excerpt(writes.reversed(), journal.base() + 1, journal.head());
+        return new Excerpt(writes.reversed(), firstWrite(), journal.head());
     }
 }

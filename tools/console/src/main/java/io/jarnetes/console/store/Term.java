@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * One word of a search, as a test for keys and as the equivalent grep command.
@@ -23,22 +24,30 @@ public record Term(Predicate<String> matches, String grep) {
     /**
      * Finds the objects that {@code TYPE} or {@code TYPE/NAME} stands for, in any namespace. The
      * name may be incomplete. Objects and namespaces that are named like the type are found too.
-     * Any other word is {@link #text}.
+     * Commas join several of these. Any other word is {@link #text}.
      */
     public static Term of(String word, RegistryNames names) {
+        List<String> choices =
+                Stream.of(word.split(",")).flatMap(one -> choices(one, names).stream()).toList();
+        if (choices.isEmpty()) {
+            return text(word);
+        }
+        String regex = String.join("|", choices);
+        return new Term(
+                Pattern.compile(regex, Pattern.CASE_INSENSITIVE).asPredicate(), grep("E", regex));
+    }
+
+    private static List<String> choices(String word, RegistryNames names) {
         String[] parts = word.split("/", 2);
         List<String> choices = new ArrayList<>();
         for (RegistryNames.Type type : names.typesNamed(parts[0])) {
             String name = parts.length == 1 ? "" : "([^/]+/)?" + literal(parts[1]);
             choices.add("^" + literal(type.prefix()) + name);
         }
-        if (choices.isEmpty()) {
-            return text(word);
+        if (!choices.isEmpty()) {
+            choices.add(parts.length == 1 ? "/" + literal(word) + "(/|$)" : literal(word));
         }
-        choices.add(parts.length == 1 ? "/" + literal(word) + "(/|$)" : literal(word));
-        String regex = String.join("|", choices);
-        return new Term(
-                Pattern.compile(regex, Pattern.CASE_INSENSITIVE).asPredicate(), grep("E", regex));
+        return choices;
     }
 
     /** Escapes a text in the way that both Java and grep understand. */

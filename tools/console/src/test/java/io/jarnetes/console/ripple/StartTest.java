@@ -16,12 +16,22 @@ class StartTest {
 
     /** Revisions count from 1. */
     private void write(String client, String session, @Nullable Long millis, String key) {
+        write(client, session, millis, null, key);
+    }
+
+    private void write(
+            String client,
+            String session,
+            @Nullable Long millis,
+            @Nullable Long stamp,
+            String key) {
         writes.add(
                 new Write(
                         writes.size() + 1,
                         key,
                         "created",
                         millis,
+                        stamp,
                         new Ref(key.split("/", 2)[0], "", "", ""),
                         null,
                         null,
@@ -29,9 +39,10 @@ class StartTest {
                                 client.isEmpty() ? "controllers" : Author.CLIENT,
                                 client,
                                 "",
+                                "",
                                 false),
                         new Command("", session),
-                        List.of(),
+                        key.startsWith("ResourceQuota") ? List.of("status.used") : List.of(),
                         null,
                         false,
                         null));
@@ -81,5 +92,23 @@ class StartTest {
             write("kubectl", "apply", 0L, "Pod/" + i);
         }
         assertThat(starts(1)).containsExactly("2 Pod/0 +99");
+    }
+
+    @Test
+    void aPodIsNotAboutItsQuota() {
+        write("kubectl", "run", 0L, "ResourceQuota/q");
+        write("kubectl", "run", 1L, "Pod/a");
+        assertThat(starts(9)).containsExactly("1 Pod/a +0");
+    }
+
+    @Test
+    void inTheHistoryTheObjectsOwnTimesTellThePauses() {
+        for (int i = 0; i < 230; i++) {
+            write("kubectl-create", "", null, i / 50 * 1000L, "ConfigMap/" + i);
+        }
+        write("", "", null, 60_000L, "Lease/a");
+        write("kubectl-create", "", null, null, "ConfigMap/deleted");
+        write("kubectl-create", "", null, null, "ConfigMap/too");
+        assertThat(starts(9)).containsExactly("232 ConfigMap/deleted +1", "1 ConfigMap/0 +229");
     }
 }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.backup.values.KeyText;
+import io.jarnetes.text.Utf8;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
@@ -45,9 +46,11 @@ class CommandsTest {
                         "\\x41",
                         KeyText.parse("鍵"),
                         allBytes)) {
-            String line = commands.object(key, 0, false).getFirst();
+            String line = commands.object(key, 0, false).orElseThrow();
             assertThat(line).doesNotContainPattern("\\p{Cntrl}");
             assertThat(words(line)).containsExactly("etcdctl", "get", key);
+            String own = commands.object("/registry/" + key, 0, false).orElseThrow();
+            assertThat(KeyText.parse(Utf8.text(words(own).get(2)))).isEqualTo("/registry/" + key);
             assertThat(KeyText.parse(KeyText.of(key))).isEqualTo(key);
         }
     }
@@ -55,11 +58,11 @@ class CommandsTest {
     @Test
     void aKeyNeverBecomesAFlagOrAProgram() {
         assertThat(commands.object("--prefix", 5, false))
-                .containsExactly("words etcdctl get --rev=5 -- --prefix");
+                .hasValue("words etcdctl get --rev=5 -- --prefix");
         assertThat(commands.history("--prefix", 1)).isEmpty();
         assertThat(commands.object("a\0b", 0, false)).isEmpty();
-        assertThat(commands.diff("/registry/pods/a/b", 4, 5, false))
-                .containsExactly("words registry diff /registry/pods/a/b 4 5 '--data-dir=my data'");
+        assertThat(commands.diff("/registry/pods/a/b", 5, false))
+                .hasValue("words registry diff /registry/pods/a/b 4 5 '--data-dir=my data'");
     }
 
     @Test

@@ -15,7 +15,7 @@ class JournalTest {
     void oldWritesLoseTheirValuesBeforeTheyAreDropped() {
         Journal journal = new Journal(0, 0.25);
         byte[] value = new byte[1 << 20];
-        Author author = new Author("etcd", "", "none", false);
+        Author author = new Author("etcd", "", "", "none", false);
         for (int revision = 1; revision <= Journal.MAX_WRITES / 4 + 5; revision++) {
             journal.add(
                     new Journal.Entry(
@@ -24,6 +24,7 @@ class JournalTest {
                                     revision,
                                     "k",
                                     "changed",
+                                    null,
                                     null,
                                     null,
                                     null,

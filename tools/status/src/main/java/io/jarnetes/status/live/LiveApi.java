@@ -96,7 +96,13 @@ record LiveApi(Observer observer, Policy policy) implements ApiFacts {
         List<DeadApi> all = new ArrayList<>();
         for (ObjectNode api : observer.get(API_SERVICES).items()) {
             var available = KubeObject.of(api).condition("Available");
-            if (available.status().equals("False")) {
+            String path =
+                    "/apis/"
+                            + Trees.text(api, "spec", "group")
+                            + "/"
+                            + Trees.text(api, "spec", "version");
+            // The simulated metrics answer for a metrics-server that doesn't.
+            if (available.status().equals("False") && !observer.get(path).ok()) {
                 String service = Trees.text(api, "spec", "service", "name");
                 String namespace = Trees.text(api, "spec", "service", "namespace");
                 var obstacle = new Webhooks(observer, policy).checkService(namespace, service);

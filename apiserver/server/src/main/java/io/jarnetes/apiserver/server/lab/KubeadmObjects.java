@@ -8,8 +8,6 @@ import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
 import io.jarnetes.apiserver.server.endpoints.request.RequestInfo;
 import io.jarnetes.apiserver.server.nodes.NodeRoutes;
-import io.jarnetes.kubemodel.Trees;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -19,7 +17,6 @@ import java.util.Optional;
  */
 record KubeadmObjects(NodeRoutes nodes, ApiHandler resources) implements ApiHandler {
 
-    private static final int MAX_NODES = 5;
     private static final String SYSTEM = "kube-system";
     private static final String COMPONENT = "(etcd|kube-(apiserver|controller-manager|scheduler))";
     private static final String NETWORK = "(coredns|kube-dns|kube-proxy)";
@@ -50,7 +47,7 @@ record KubeadmObjects(NodeRoutes nodes, ApiHandler resources) implements ApiHand
                 error.is("NotFound")
                         && status.details() != null
                         && !status.details().name().isEmpty();
-        if (!lacksObject) {
+        if (!lacksObject || !isCommand(request, "kubectl .*") || isMadeByKubeadm()) {
             return error;
         }
         Optional<String> hint = hint(request);
@@ -65,19 +62,22 @@ record KubeadmObjects(NodeRoutes nodes, ApiHandler resources) implements ApiHand
                 .orElse(error);
     }
 
+    /** There, an object is missing because the student has broken something. */
+    private boolean isMadeByKubeadm() {
+        return nodes.listers()
+                .get(
+                        "rbac.authorization.k8s.io",
+                        "clusterrolebindings",
+                        "",
+                        "kubeadm:cluster-admins")
+                .isPresent();
+    }
+
     /** Never a warning, which would fail scripts that work without it. */
     private Optional<String> otherNodes(ApiRequest request) {
-        if (!request.info().resource().equals("nodes")
-                || !request.info().name().matches("node0\\d|master")
-                || !isCommand(request, "kubectl .*")) {
-            return Optional.empty();
-        }
-        List<String> names =
-                nodes.listers().list("", "nodes", "").stream().map(Trees::name).sorted().toList();
-        String first = String.join(", ", names.subList(0, Math.min(names.size(), MAX_NODES)));
-        return Optional.of(
-                        "the nodes here are " + first + (names.size() > MAX_NODES ? ", ..." : ""))
-                .filter(_ -> !names.isEmpty());
+        return request.info().resource().equals("nodes")
+                ? CourseNodes.hint(nodes.listers(), request.info().name())
+                : Optional.empty();
     }
 
     private Optional<String> hint(ApiRequest request) {

@@ -93,6 +93,7 @@ record SimulatedPrograms(Listers listers, boolean checks, boolean oneScheduler) 
                         .claim(claim)
                         .map(Warning::new)
                         .ifPresent(warnings::add));
+        pinned(pod).map(Warning::new).ifPresent(warnings::add);
         if (checks) {
             AssumedResults.of(pod).map(Warning::useWorkers).ifPresent(warnings::add);
             scheduler(pod).map(Warning::new).ifPresent(warnings::add);
@@ -104,6 +105,16 @@ record SimulatedPrograms(Listers listers, boolean checks, boolean oneScheduler) 
                     .ifPresent(warnings::add);
         }
         return warnings;
+    }
+
+    private Optional<String> pinned(Pod pod) {
+        String node =
+                pod.bound()
+                        ? pod.nodeName()
+                        : Trees.text(pod.spec(), "nodeSelector", "kubernetes.io/hostname");
+        return CourseNodes.hint(listers, node)
+                .map(hint ->
+                        "there is no node %s, so its Pods never start; %s".formatted(node, hint));
     }
 
     private Optional<String> scheduler(Pod pod) {

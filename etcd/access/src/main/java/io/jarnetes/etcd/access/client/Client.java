@@ -47,7 +47,7 @@ public final class Client implements AutoCloseable {
         this.config = config;
         this.log = log;
         List<Endpoint> endpoints = config.endpoints().stream().map(Endpoint::parse).toList();
-        connections = new Connections(endpoints, new Dialers(config, endpoints.getFirst()));
+        connections = new Connections(endpoints, new Dialers(config, endpoints.getFirst()), log);
         target =
                 "etcd-endpoints://0x%x/%s"
                         .formatted(System.identityHashCode(this), endpoints.getFirst().authority());

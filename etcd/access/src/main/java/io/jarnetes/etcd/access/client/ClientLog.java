@@ -5,6 +5,8 @@ import io.jarnetes.base.log.ZapLog;
 import io.jarnetes.etcd.access.rpc.BlockingConnection;
 import io.jarnetes.etcd.access.rpc.RpcException;
 import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +47,15 @@ public final class ClientLog {
         pairs.addAll(List.of("attempt", attempt, "error", failure.text()));
         log(at35 ? "v3/retry_interceptor.go:66" : "v3@v3.6.14/retry_interceptor.go:68")
                 .warn("retrying of unary invoker failed", pairs.toArray());
+    }
+
+    /** Upstream's client says nothing while it waits, which may be forever. */
+    void waiting(DialException problem) {
+        String flags = problem.isAboutTls() ? "--cacert, --cert and --key" : "--endpoints";
+        new PrintStream(err, true, StandardCharsets.UTF_8)
+                .printf(
+                        "Warning: still trying to connect; check %s: %s%n",
+                        flags, problem.getMessage());
     }
 
     /**

@@ -26,8 +26,15 @@ final class Connections implements AutoCloseable {
     /** A head start may use up only this part of a short time limit. */
     private static final int HEAD_START_DIVISOR = 10;
 
+    /** After this long without a first connection, a call that may wait much longer says why. */
+    private static final Duration SILENT_WAIT = Duration.ofSeconds(3);
+
+    /** A call that has less time left soon fails, and names the cause then. */
+    private static final Duration LONG_WAIT = Duration.ofSeconds(15);
+
     private final List<Member> members = new ArrayList<>();
     private final Dialers dialers;
+    private final ClientLog log;
     private final boolean secure;
 
     /**
@@ -40,7 +47,10 @@ final class Connections implements AutoCloseable {
     private boolean dialedAny;
     private boolean closed;
     private boolean failsFast;
-    private @Nullable String problem;
+    private @Nullable DialException problem;
+
+    /** Whether a connection was made, or the user has been told why not. */
+    private boolean explained;
 
     private static final class Member {
         final Endpoint endpoint;
@@ -70,7 +80,8 @@ final class Connections implements AutoCloseable {
         }
     }
 
-    Connections(List<Endpoint> endpoints, Dialers dialers) {
+    Connections(List<Endpoint> endpoints, Dialers dialers, ClientLog log) {
+        this.log = log;
         for (Endpoint endpoint : endpoints) {
             members.add(new Member(endpoint));
         }
@@ -86,11 +97,26 @@ final class Connections implements AutoCloseable {
      */
     BlockingConnection next(Deadline deadline) {
         BlockingConnection connection = current(deadline);
+        Deadline silence = Deadline.in(SILENT_WAIT);
         for (int pauses = 0; connection == null; pauses++) {
+            if (silence.passed()) {
+                explainWait(deadline);
+            }
             dialLost(deadline);
             connection = awaitOpen(pauses, deadline);
         }
         return connection;
+    }
+
+    /** With a time limit, a member that isn't there may be about to start, which is no news. */
+    private synchronized void explainWait(Deadline deadline) {
+        if (!explained
+                && problem != null
+                && (problem.isAboutTls() || deadline.equals(Deadline.NEVER))
+                && deadline.leftNanos() > LONG_WAIT.toNanos()) {
+            explained = true;
+            log.waiting(problem);
+        }
     }
 
     /** Returns a connection for one request. Without TLS, dialing all members at once is cheap. */
@@ -198,7 +224,7 @@ final class Connections implements AutoCloseable {
                 // An earlier error says more than a time-out. A socket can time out before the
                 // deadline, whose clock stops while another thread works.
                 if (problem == null || !(e.timedOut() || deadline.passed())) {
-                    problem = e.getMessage();
+                    problem = e;
                 }
             }
         } finally {
@@ -209,6 +235,7 @@ final class Connections implements AutoCloseable {
     private synchronized void dialed(Member member, @Nullable BlockingConnection connection) {
         member.connection = connection;
         member.dialling = false;
+        explained |= connection != null;
         member.dialedAt = System.nanoTime();
         if (closed && connection != null) {
             connection.close();
@@ -251,7 +278,9 @@ final class Connections implements AutoCloseable {
                 Code.DEADLINE_EXCEEDED,
                 problem == null
                         ? "context deadline exceeded"
-                        : "latest balancer error: connection error: desc = \"" + problem + "\"");
+                        : "latest balancer error: connection error: desc = \""
+                                + problem.getMessage()
+                                + "\"");
     }
 
     @Override

@@ -46,7 +46,7 @@ record Dialer(@Nullable SocketTls tls, Duration quiet, Duration patience) {
         try {
             return new BlockingConnection(wire, quiet, patience, deadline.atMost(LONGEST));
         } catch (IOException e) {
-            throw new DialException("error reading server preface: " + TlsFailures.text(e));
+            throw new DialException("error reading server preface: " + TlsFailures.text(e), e);
         }
     }
 
@@ -73,6 +73,9 @@ record Dialer(@Nullable SocketTls tls, Duration quiet, Duration patience) {
                             : through(proxy, endpoint, deadline);
         } catch (IOException e) {
             throw dialing(e);
+        }
+        if (tls != null) {
+            socket.readBeforeFailing();
         }
         Wire wire =
                 tls == null

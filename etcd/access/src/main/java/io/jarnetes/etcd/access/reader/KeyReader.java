@@ -22,13 +22,15 @@ import io.jarnetes.etcd.storage.mvcc.kv.MvccException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
  * Reads a cluster for a command that soon ends. It uses the {@link CurrentMember}, and its reads
- * are linearizable, so they show what the previous command wrote.
+ * are linearizable, so they show what the previous command wrote, unless it says otherwise.
  */
 public final class KeyReader extends RemoteReader {
     private static final long PROGRESS_REQUEST_NANOS = 20_000_000;
@@ -41,6 +43,7 @@ public final class KeyReader extends RemoteReader {
 
     private final Client client;
     private final Duration timeout;
+    private final Optional<String> unconfirmed;
 
     /**
      * The configuration's dial time-out is also the time-out for each response.
@@ -48,20 +51,57 @@ public final class KeyReader extends RemoteReader {
      * @throws ReadException if there are several members, and none can answer
      */
     public KeyReader(ClientConfig config) {
-        timeout = config.dialTimeout();
-        client = config.endpoints().size() == 1 ? connect(config) : current(config);
+        this(
+                config,
+                config.endpoints().size() == 1 ? connect(config) : result(search(config)),
+                Optional.empty());
+    }
+
+    private KeyReader(ClientConfig config, Client client, Optional<String> unconfirmed) {
+        this.timeout = config.dialTimeout();
+        this.client = client;
+        this.unconfirmed = unconfirmed;
+    }
+
+    /**
+     * Like the constructor, but without a leader it reads the member that knows most.
+     *
+     * @throws ReadException if no member can answer
+     */
+    public static KeyReader evenWithoutQuorum(ClientConfig config) {
+        config.checkFiles();
+        CompletableFuture<Client> search = search(config);
+        Optional<String> alone = Leaderless.instead(search, config);
+        return new KeyReader(
+                config,
+                alone.map(url -> connect(config.withEndpoints(List.of(url))))
+                        .orElseGet(() -> result(search)),
+                alone);
+    }
+
+    /** The endpoint that is read, if no quorum confirms that it has the latest writes. */
+    public Optional<String> unconfirmed() {
+        return unconfirmed;
     }
 
     private static Client connect(ClientConfig config) {
-        // Don't log retries; the last failure is thrown.
-        return new Client(config, new ClientLog(OutputStream.nullOutputStream(), false, ""));
+        try {
+            // Don't log retries; the last failure is thrown.
+            return new Client(config, new ClientLog(OutputStream.nullOutputStream(), false, ""));
+        } catch (ClientException e) {
+            throw new ReadException(e.explanation());
+        }
     }
 
-    private static Client current(ClientConfig config) {
+    private static CompletableFuture<Client> search(ClientConfig config) {
         List<ClientConfig> members =
                 config.endpoints().stream().map(url -> config.withEndpoints(List.of(url))).toList();
+        return CurrentMember.first(members, KeyReader::connectIfCurrent, Client::close);
+    }
+
+    private static Client result(CompletableFuture<Client> search) {
         try {
-            return CurrentMember.first(members, KeyReader::connectIfCurrent, Client::close).join();
+            return search.join();
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }
@@ -74,7 +114,7 @@ public final class KeyReader extends RemoteReader {
             return client;
         } catch (ClientException e) {
             client.close();
-            throw new ReadException(e.text());
+            throw new ReadException(e.explanation());
         }
     }
 
@@ -89,21 +129,25 @@ public final class KeyReader extends RemoteReader {
 
     @Override
     RangeResponse range(RangeRequest.Builder request) {
-        return call(Methods.range(), request.setSerializable(false).build());
+        return call(Methods.range(), request.setSerializable(unconfirmed.isPresent()).build());
     }
 
     @Override
     public Position position() {
         ResponseHeader header =
                 range(PolledMember.range(PolledMember.FIRST_KEY, 0).setCountOnly(true)).getHeader();
-        return new Position(header.getClusterId(), header.getRevision(), true);
+        return new Position(header.getClusterId(), header.getRevision(), unconfirmed.isEmpty());
     }
 
     @Override
     public Changes changes(long from) {
         try {
             return new MemberChanges(
-                    client.stream("Watch/Watch", true, Deadline.in(timeout), Deadline.NEVER),
+                    client.stream(
+                            "Watch/Watch",
+                            unconfirmed.isEmpty(),
+                            Deadline.in(timeout),
+                            Deadline.NEVER),
                     from,
                     () -> true,
                     _ -> {});
@@ -115,6 +159,11 @@ public final class KeyReader extends RemoteReader {
     /** Watches only this key, which is quicker and needs no right to read others. */
     @Override
     public void history(String key, Consumer<Pair> taker) {
+        if (unconfirmed.isPresent()) {
+            // A watch that can resume needs a leader.
+            super.history(key, taker);
+            return;
+        }
         RangeResponse now = range(PolledMember.range(key, 0).setKeysOnly(true));
         long compacted = events(key, 1, now, taker);
         if (compacted > 0) {

@@ -67,15 +67,9 @@ final class PolledMember implements AutoCloseable {
     private void ask() {
         try {
             if (client == null) {
-                client =
-                        new Client(
-                                config, new ClientLog(OutputStream.nullOutputStream(), false, ""));
+                client = connect(config);
             }
-            RangeRequest request = range(FIRST_KEY, 0).setCountOnly(true).build();
-            ResponseHeader header =
-                    call(Methods.range(), request, config.dialTimeout()).getHeader();
-            Position position =
-                    new Position(header.getClusterId(), header.getRevision(), hasLeader(request));
+            Position position = position(client, config.dialTimeout());
             Answer earlier = answer;
             answer =
                     new Answer(
@@ -88,9 +82,28 @@ final class PolledMember implements AutoCloseable {
         }
     }
 
+    /** A client that doesn't wait for a member that is gone, since the caller asks again. */
+    static Client connect(ClientConfig member) {
+        Client made = new Client(member, new ClientLog(OutputStream.nullOutputStream(), false, ""));
+        made.failFast();
+        return made;
+    }
+
+    /**
+     * @throws ClientException if the member doesn't tell within the limit
+     */
+    static Position position(Client member, Duration limit) {
+        RangeRequest request = range(FIRST_KEY, 0).setCountOnly(true).build();
+        ResponseHeader header =
+                member.call(Methods.range(), request, Deadline.forServer(limit)).getHeader();
+        return new Position(
+                header.getClusterId(), header.getRevision(), hasLeader(member, request, limit));
+    }
+
     /** Asks by a read that requires a leader, because Status may need the role root. */
-    private boolean hasLeader(RangeRequest request) {
-        try (BlockingCall call = stream("KV/Range", true, Deadline.in(config.dialTimeout()))) {
+    private static boolean hasLeader(Client member, RangeRequest request, Duration limit) {
+        Deadline deadline = Deadline.in(limit);
+        try (BlockingCall call = member.stream("KV/Range", true, deadline, deadline)) {
             call.send(request.toByteArray(), true);
             call.receive();
             // The status follows the response.
@@ -106,7 +119,10 @@ final class PolledMember implements AutoCloseable {
 
     /** Counts the member as gone until it answers again. */
     void failed(RuntimeException why) {
-        problem = String.valueOf(why.getMessage());
+        problem =
+                why instanceof ClientException failure
+                        ? failure.explanation()
+                        : String.valueOf(why.getMessage());
         answer = null;
     }
 

@@ -63,7 +63,10 @@ class HeadStartTest {
     private static Connections connections(Integer... ports) {
         ClientConfig config = config(null, ports);
         List<Endpoint> endpoints = config.endpoints().stream().map(Endpoint::parse).toList();
-        return new Connections(endpoints, new Dialers(config, endpoints.getFirst()));
+        return new Connections(
+                endpoints,
+                new Dialers(config, endpoints.getFirst()),
+                new ClientLog(System.err, false, ""));
     }
 
     /** Waits until one of these is dialed, and returns those that are. */

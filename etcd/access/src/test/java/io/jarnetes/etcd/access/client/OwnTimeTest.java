@@ -70,7 +70,10 @@ class OwnTimeTest {
             var config = new ClientConfig(List.of(url), LIMIT, LIMIT, LIMIT, 0, 0, tls, null);
             Endpoint endpoint = Endpoint.parse(url);
             try (var connections =
-                    new Connections(List.of(endpoint), new Dialers(config, endpoint))) {
+                    new Connections(
+                            List.of(endpoint),
+                            new Dialers(config, endpoint),
+                            new ClientLog(System.err, false, ""))) {
                 connections.failFast();
                 Thread.startVirtualThread(
                         new FutureTask<>(() -> {

@@ -1,5 +1,6 @@
 package io.jarnetes.etcd.server.probe;
 
+import io.jarnetes.base.probe.MemberAction;
 import io.jarnetes.base.probe.MemberState;
 import io.jarnetes.base.probe.ProbeEvent;
 import io.jarnetes.base.probe.RaftView;
@@ -46,12 +47,18 @@ public final class MemberProbe {
 
     /** Nothing passes between this member and the others. Clients still reach it. */
     public synchronized void cut(boolean isCut) {
+        if (cut != isCut) {
+            report(isCut ? MemberAction.CUT : MemberAction.CONNECT);
+        }
         cut = isCut;
         enter(run);
     }
 
     /** Delays all traffic with other members, in each direction. */
     public synchronized void delay(Duration eachWay) {
+        if (!delay.equals(eachWay)) {
+            report(eachWay.isZero() ? MemberAction.UNSLOW : MemberAction.SLOW);
+        }
         delay = eachWay;
         enter(run);
     }
@@ -62,12 +69,14 @@ public final class MemberProbe {
      */
     public synchronized void pause() {
         if (run == MemberState.Run.RUNNING) {
+            report(MemberAction.PAUSE);
             enter(MemberState.Run.PAUSED);
         }
     }
 
     public synchronized void unpause() {
         if (isPaused()) {
+            report(MemberAction.UNPAUSE);
             enter(MemberState.Run.RUNNING);
         }
     }
@@ -77,7 +86,8 @@ public final class MemberProbe {
      * neither hands over its leadership nor commits its database.
      */
     public synchronized void kill() {
-        if (run != MemberState.Run.STOPPED) {
+        if (run != MemberState.Run.STOPPED && !isKilled()) {
+            report(MemberAction.KILL);
             enter(MemberState.Run.KILLED);
         }
     }
@@ -85,15 +95,22 @@ public final class MemberProbe {
     /** To be called before each run of the member. */
     public synchronized void starting() {
         view = null;
+        report(MemberAction.START);
         enter(MemberState.Run.STARTING);
     }
 
     /** Releases everything that the member's end would wait for. */
     public synchronized void stopping() {
         authEnabled = () -> false;
-        if (!isKilled()) {
+        if (run != MemberState.Run.STOPPED && !isKilled()) {
+            report(MemberAction.STOP);
             enter(MemberState.Run.STOPPED);
         }
+    }
+
+    /** Comes before the change, so that it precedes all its effects. */
+    private void report(MemberAction action) {
+        tap.emit(new ProbeEvent.Fault(System.nanoTime(), name, action));
     }
 
     private synchronized void enter(MemberState.Run next) {

@@ -58,6 +58,7 @@ public final class RaftObserver {
                         System.nanoTime(),
                         probe.name(),
                         sent,
+                        sent ? message.from() : message.to(),
                         sent ? message.to() : message.from(),
                         message.type().toString(),
                         message.term(),

@@ -7,8 +7,10 @@ import io.jarnetes.base.probe.MemberAction;
 import io.jarnetes.cluster.control.Request;
 import io.jarnetes.cluster.directory.StateFile;
 import io.jarnetes.cluster.text.RecordJson;
+import io.jarnetes.etcd.ctl.etcdctl.session.UpVariables;
 import io.jarnetes.launcher.Commands;
 import io.jarnetes.launcher.cli.MemberCommand;
+import io.jarnetes.launcher.cli.RegistryCommand;
 import io.jarnetes.launcher.cli.StatusCommand;
 import io.jarnetes.launcher.cli.StopCommand;
 import io.jarnetes.net.client.UrlClient;
@@ -87,7 +89,7 @@ class MemberFaultsTest {
                 () -> {
                     JsonNode raft = get("raft");
                     leader = raft.path("leader").asString();
-                    return raft.path("quorum").asBoolean()
+                    return raft.path("status").asString().equals("ok")
                             && raft.path("members")
                                     .valueStream()
                                     .allMatch(
@@ -230,7 +232,8 @@ class MemberFaultsTest {
         member("kill", leader);
         member("stop", follower);
         assertThat(Files.readString(log).substring(logged)).doesNotContain("leadership transfer");
-        assertThat(get("raft").path("quorum").asBoolean()).isFalse();
+        assertThat(get("raft").path("status").asString()).isEqualTo("no-quorum");
+        assertThat(get("state").path("status").asString()).isEqualTo("no-quorum");
         assertThat(get("lesson/check?id=02-cluster-and-leader&check=1").path("why").asString())
                 .isEqualTo("The key color doesn't exist.");
         Eventually.until(
@@ -241,6 +244,14 @@ class MemberFaultsTest {
                 .containsPattern("simulated nodes +unknown")
                 .contains("no leader", leader + " was killed on purpose")
                 .doesNotContain(" ok ");
+        for (String words : List.of("get ns/default", "history ns/default", "ls ns")) {
+            String[] args = (words + " --data-dir=" + data).split(" ");
+            assertThat(Commands.run(new RegistryCommand(), args).output())
+                    .contains("Warning: etcd has no leader, so this is what the member at")
+                    .containsAnyOf("namespaces/default", "created");
+        }
+        assertThat(tools.ok("etcdctl snapshot save " + home.resolve("alone.db") + " 2>&1"))
+                .contains("Warning: no quorum", "Snapshot saved");
         Eventually.until("a lost lease", () -> up.output().indexOf("restarted kube-", printed) > 0);
         mend();
         Eventually.until("health", () -> status().status() == 0);
@@ -253,6 +264,37 @@ class MemberFaultsTest {
 
     private static Commands.Result status() throws Exception {
         return Commands.run(new StatusCommand(), "--data-dir=" + data);
+    }
+
+    @Test
+    void etcdctlSaysWhyItWaitsForAMemberThatWantsACertificate() throws IOException {
+        String save =
+                "env -u ETCDCTL_CERT -u ETCDCTL_KEY -u %s %s snapshot save %s"
+                        .formatted(
+                                UpVariables.DEFAULTS,
+                                etcdctlAt(leader),
+                                home.resolve("refused.db"));
+        assertThat(
+                        tools.ok(
+                                "{ %s 2>&1 & echo $! > %2$s; } | grep -m1 Warning; kill $(cat %2$s)"
+                                        .formatted(save, home.resolve("pid"))))
+                .contains("check --cacert, --cert and --key", "remote error: tls: ");
+    }
+
+    @Test
+    void aMetricsServerThatIsMissingIsNoFaultBesideTheSimulatedMetrics() {
+        String name = "v1beta1.metrics.k8s.io";
+        tools.ok(
+                """
+                kubectl create -f - <<< '{apiVersion: apiregistration.k8s.io/v1, kind: APIService,
+                  metadata: {name: %1$s}, spec: {service: {name: none, namespace: default},
+                  group: metrics.k8s.io, version: v1beta1, groupPriorityMinimum: 1, versionPriority: 1}}' &&
+                kubectl wait --for=condition=Available=False apiservice/%1$s --timeout=5m &&
+                kubectl create namespace gone && kubectl delete namespace gone
+                """
+                        .formatted(name));
+        Eventually.until("no finding", () -> status().status() == 0);
+        tools.ok("kubectl delete apiservice " + name);
     }
 
     @Test

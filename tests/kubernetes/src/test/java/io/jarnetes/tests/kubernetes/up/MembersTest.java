@@ -112,7 +112,7 @@ class MembersTest {
             lab.write();
         }
         lab.expect("etcd-5");
-        lab.awaitConsole("raft", "\"leader\":\"etcd-5\",\"quorum\":true,\"majority\":1");
+        lab.awaitConsole("raft", "\"leader\":\"etcd-5\",\"status\":\"ok\",\"majority\":1");
         lab.awaitConsole("state", "\"status\":\"ok\"");
         assertThat(lab.run(new LogsCommand(), "etcd")).contains("etcd-9 | ");
         assertThat(lab.run(new LogsCommand(), "kube-apiserver"))

@@ -93,6 +93,10 @@ public final class Lesson {
         }
     }
 
+    public String name() {
+        return file.getFileName().toString().replace(".md", "");
+    }
+
     /** The name of the first lab that the page starts. */
     public String lab() {
         String cd = "cd compose/";

@@ -33,7 +33,7 @@ export default /** @satisfies {Texts} */ ({
     "etcd has no quorum, so nobody can write.",
     "etcd 沒有 quorum，因此無法寫入。",
   ],
-  "challenge.unreachable": [
+  "challenge.away": [
     "etcd can't be read, so this is the last known state.",
     "無法讀取 etcd，這是最後已知的狀態。",
   ],

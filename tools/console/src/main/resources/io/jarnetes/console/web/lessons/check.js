@@ -6,24 +6,25 @@ import { recall, remember } from "../core/storage.js";
 import { Badge } from "../ui/controls.js";
 
 /**
- * Later steps may undo what a check looks for, so a pass is remembered.
+ * Later steps may undo what a check looks for, so a pass is remembered, with its cluster.
  *
- * @param {{ id: string, check: number }} props
+ * @param {{ id: string, check: number, cluster: string }} props
  */
-export function Check({ id, check }) {
+export function Check({ id, check, cluster }) {
   const name = `passed ${id} ${check}`;
-  const [outcome, setOutcome] = useState(
-    /** @type {Children} */ (recall(name) && h(Badge, { icon: "check" }, t("heldBefore"))),
-  );
+  const earlier = () =>
+    cluster && recall(name) === cluster ? h(Badge, { icon: "check" }, t("heldBefore")) : null;
+  const [outcome, setOutcome] = useState(/** @type {Children} */ (null));
+
   async function onClick() {
     setOutcome(t("checking"));
     try {
       const { holds, why } = await request("lesson/check", { id, check, lang: language() });
-      remember(name, holds ? "yes" : "");
+      if (holds) remember(name, cluster);
       setOutcome(
         holds
           ? h(Badge, { tone: "good", icon: "check" }, t("holds"))
-          : [h(Badge, { tone: "warn", icon: "clock" }, t("notYet")), " ", why],
+          : (earlier() ?? [h(Badge, { tone: "warn", icon: "clock" }, t("notYet")), " ", why]),
       );
     } catch (error) {
       setOutcome([
@@ -37,6 +38,6 @@ export function Check({ id, check }) {
     "div",
     { class: "line check" },
     h("button", { class: "button", onClick }, t("check")),
-    h("span", { class: "grow", role: "status" }, outcome),
+    h("span", { class: "grow", role: "status" }, outcome ?? earlier()),
   );
 }

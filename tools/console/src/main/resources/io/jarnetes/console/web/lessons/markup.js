@@ -4,6 +4,9 @@ import { link } from "../core/route.js";
 import { CommandLine } from "../ui/commands.js";
 import { Check } from "./check.js";
 
+/** @typedef {{ id: string, cluster: string }} Place */
+
+const TABLE = /\S {3,}\S|^\|/m;
 const TAGS =
   /^(h[234]|p|ul|li|strong|em|code|blockquote|[hb]r|table|thead|tbody|t[rhd]|details|summary)$/;
 
@@ -11,23 +14,27 @@ const TAGS =
  * Builds a text from the server's tree, with known elements and attributes only.
  *
  * @param {Api.Node} node
- * @param {string} [id] the lesson's, for its checks
+ * @param {Place} [place] for a lesson's checks
  * @returns {Children}
  */
-export function showNode(node, id = "") {
+export function showNode(node, place) {
   if (typeof node === "string") return node;
-  if ("commands" in node) return h(Block, { block: node, id });
-  const children = node.children?.map((child) => showNode(child, id));
+  if ("commands" in node) return h(Block, { block: node, place });
+  const children = node.children?.map((child) => showNode(child, place));
   if (node.lesson)
-    return h("a", { href: link("lessons", { id: node.lesson, lang: node.lang }) }, children);
+    return h(
+      "a",
+      { href: link("lessons", { id: node.lesson, lang: node.lang, at: node.section }) },
+      children,
+    );
   if (/^https?:\/\//.test(node.href ?? ""))
     return h("a", { href: node.href, target: "_blank", rel: "noreferrer" }, children);
   if (node.tag === "ol") return h("ol", { start: node.start }, children);
   return TAGS.test(node.tag) ? h(node.tag, null, children) : children;
 }
 
-/** @param {{ block: Api.Block, id: string }} props */
-function Block({ block: { info, text, commands, check }, id }) {
+/** @param {{ block: Api.Block, place?: Place }} props */
+function Block({ block: { info, text, commands, check }, place }) {
   const typed = info === "sh" ? commandsOf(text.trimEnd()) : commands;
   return h(
     "div",
@@ -39,11 +46,11 @@ function Block({ block: { info, text, commands, check }, id }) {
       typed.length > 0
         ? typed.map(({ command, output }) => [
             h(CommandLine, { command }),
-            output && h("pre", null, output),
+            output && h("pre", { class: !TABLE.test(output) && "prose" }, output),
           ])
         : h("pre", null, text),
     ),
-    check !== null && h(Check, { id, check }),
+    place && check !== null && h(Check, { ...place, check, key: place.cluster }),
   );
 }
 

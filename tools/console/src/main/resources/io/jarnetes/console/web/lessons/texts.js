@@ -6,5 +6,9 @@ export default /** @satisfies {Texts} */ ({
   holds: ["Done", "完成"],
   notYet: ["Not yet", "還沒完成"],
   heldBefore: ["Passed earlier", "先前已通過"],
+  noChecks: [
+    "This console shows a snapshot. To take a lesson, open the console of a running cluster.",
+    "這個主控台顯示的是快照。要上課，請開啟執行中 cluster 的主控台。",
+  ],
   dockerOnly: ["With Docker Compose", "使用 Docker Compose"],
 });

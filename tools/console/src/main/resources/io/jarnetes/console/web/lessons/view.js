@@ -5,17 +5,17 @@ import { useQuery } from "../core/query.js";
 import { link } from "../core/route.js";
 import { moveByArrows } from "../ui/controls.js";
 import { Icon } from "../ui/icon.js";
-import { whenLoaded } from "../ui/states.js";
+import { Notice, whenLoaded } from "../ui/states.js";
 import { showNode } from "./markup.js";
 
 const INTRODUCTION = "README";
 
 /**
- * Its address has the lesson's `id`.
+ * Its address has the lesson's `id`, and `at`, the anchor of a heading.
  *
  * @param {ViewProps} props
  */
-export function LessonsView({ params: { id = INTRODUCTION } }) {
+export function LessonsView({ params: { id = INTRODUCTION, at }, info, state: { cluster } }) {
   const lang = language();
   const result = useQuery("lessons", { lang });
   return whenLoaded(result, ({ lessons }) => {
@@ -41,9 +41,22 @@ export function LessonsView({ params: { id = INTRODUCTION } }) {
         { class: "panel", "aria-label": t("view.lessons") },
         h("div", { class: "scroll list", onKeyDown: moveByArrows }, rows),
       ),
-      h("div", { class: "panel" }, h(Lesson, { key: `${id} ${lang}`, id, lang, next })),
+      h(
+        "div",
+        { class: "panel" },
+        info.source.kind === "snapshot" && h(Notice, null, t("noChecks")),
+        h(Lesson, { key: `${id} ${lang}`, id, lang, at, cluster, next }),
+      ),
     );
   });
+}
+
+/** @param {string} heading as links to Markdown files name it */
+function anchorOf(heading) {
+  return heading
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N} _-]/gu, "")
+    .replaceAll(" ", "-");
 }
 
 /**
@@ -53,14 +66,20 @@ export function LessonsView({ params: { id = INTRODUCTION } }) {
  */
 const positions = new Map();
 
-/** @param {{ id: string, lang: string, next?: Api.Lesson }} props */
-function Lesson({ id, lang, next }) {
+/** @param {{ id: string, lang: string, at?: string, cluster: string, next?: Api.Lesson }} props */
+function Lesson({ id, lang, at, cluster, next }) {
   const result = useQuery("lesson", { id, lang });
   const ref = useRef(/** @type {HTMLDivElement | null} */ (null));
-  const body = useMemo(() => result.data?.body.map((node) => showNode(node, id)), [result.data]);
+  const body = useMemo(
+    () => result.data?.body.map((node) => showNode(node, { id, cluster })),
+    [result.data, cluster],
+  );
   useLayoutEffect(() => {
-    ref.current?.scroll(0, positions.get(id) ?? 0);
-  }, [body]);
+    const headings = [...(ref.current?.querySelectorAll("h2, h3, h4") ?? [])];
+    const asked = headings.find(({ textContent }) => anchorOf(textContent ?? "") === at);
+    if (asked) asked.scrollIntoView();
+    else ref.current?.scroll(0, positions.get(id) ?? 0);
+  }, [result.data, at]);
   const onScroll = () => positions.set(id, ref.current?.scrollTop ?? 0);
   return whenLoaded(result, ({ number, title }) =>
     h(

@@ -11,7 +11,7 @@ export function describeEvent(event) {
         ? t(event.leader ? "raft.follows" : "raft.leaderless", { ...event })
         : t(`raft.${event.role}`, { ...event });
     case "fault":
-      return [event.member, t(`action.${event.action}`)].filter(Boolean).join(": ");
+      return `${event.member}: ${t(`action.${event.action}`)}`;
     case "message":
       return `${event.member} → ${event.to}: ${describeMessage(event)}`;
     case "receive":
@@ -28,12 +28,13 @@ function describeMessage({ message, reject, entries }) {
 }
 
 /**
- * @param {Api.Member} member
+ * @param {Api.Drawn} member
  * @returns {{ label: string, tone: string, icon?: import("../ui/icon.js").IconName }}
  */
 export function describeMember({ state, role }) {
   if (state === "paused") return { label: t("state.paused"), tone: "warn", icon: "pause" };
-  if (state === "starting") return { label: t("state.starting"), tone: "warn", icon: "clock" };
+  if (state === "starting" || state === "stopping")
+    return { label: t(`state.${state}`), tone: "warn", icon: "clock" };
   if (state !== "running") return { label: t(`state.${state}`), tone: "bad", icon: "cross" };
   if (role === "leader") return { label: t("role.leader"), tone: "accent", icon: "crown" };
   return {

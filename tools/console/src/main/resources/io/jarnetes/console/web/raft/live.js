@@ -5,37 +5,35 @@ import { linkWith } from "../core/route.js";
 import { moveByArrows } from "../ui/controls.js";
 import { Icon } from "../ui/icon.js";
 import { describeEvent } from "./describe.js";
-import { isRoutine } from "./recording.js";
+import { useRecording } from "./recording.js";
 import { Stage, isAway } from "./stage.js";
 
-/** @import { Recording } from "./recording.js" */
 /** @import { Flight } from "./stage.js" */
 
 /** As long as the animations of a message and its answer in raft.css. */
 const FLIGHT_MILLIS = 1400;
-const SHOWN_MILESTONES = 60;
+/** The roles and votes of one election follow each other more closely than this. */
+const ELECTION_GAP_MILLIS = 500;
 
-/** @param {{ members: Api.Member[], recording: Recording }} props */
-export function Live({ members, recording }) {
+/** @param {{ members: Api.Member[] }} props */
+export function Live({ members }) {
+  const recording = useRecording();
   const flights = useFlights(recording.fresh, members);
-  const write = startOfLastWrite(recording.details);
-  const rows = recording.milestones
-    .slice(-SHOWN_MILESTONES)
-    .reverse()
-    .map((event) =>
-      h(
-        "a",
-        {
-          key: event.seq,
-          class: "row",
-          href: linkWith({ replay: event.seq }),
-          title: t("replayFrom"),
-        },
-        h("span", { class: "number" }, formatTime(event.at)),
-        h(event.type === "fault" ? "strong" : "span", { class: "grow clip" }, describeEvent(event)),
-        h(Icon, { name: "play" }),
-      ),
-    );
+  const { write } = recording;
+  const rows = [...recording.milestones].reverse().map((event) =>
+    h(
+      "a",
+      {
+        key: event.seq,
+        class: "row",
+        href: linkWith({ replay: startOf(event, recording.milestones).seq }),
+        title: t("replayFrom"),
+      },
+      h("span", { class: "number" }, formatTime(event.at)),
+      h(event.type === "fault" ? "strong" : "span", { class: "grow clip" }, describeEvent(event)),
+      h(Icon, { name: "play" }),
+    ),
+  );
   return h(
     Fragment,
     null,
@@ -59,15 +57,18 @@ export function Live({ members, recording }) {
   );
 }
 
-/** @param {Api.RaftEvent[]} events */
-function startOfLastWrite(events) {
-  const ends = events.map((event) => {
-    if (event.type === "append") return event.last;
-    return event.type === "message" && event.message === "MsgApp" && event.entries > 0
-      ? event.index + event.entries
-      : undefined;
-  });
-  return events[ends.indexOf(ends.findLast(Boolean) ?? -1)];
+/**
+ * Any row of an election replays all of it.
+ *
+ * @param {Api.RaftEvent} event
+ * @param {Api.RaftEvent[]} milestones
+ * @returns {Api.RaftEvent}
+ */
+function startOf(event, milestones) {
+  const before = milestones[milestones.indexOf(event) - 1];
+  return event.type !== "fault" && before && event.at - before.at < ELECTION_GAP_MILLIS
+    ? startOf(before, milestones)
+    : event;
 }
 
 /**
@@ -87,7 +88,7 @@ function useFlights(events, members) {
     }
     for (const flight of events.flatMap((event) => flightsOf(event, away))) {
       const { from, to, event } = flight;
-      const route = [from, to, isRoutine(event), event.message.endsWith("Resp")].join();
+      const route = [from, to, event.routine, event.message.endsWith("Resp")].join();
       if (!flying.has(route)) flying.set(route, { ...flight, until: now + FLIGHT_MILLIS });
     }
     return [...flying.values()];
@@ -101,6 +102,9 @@ function useFlights(events, members) {
  */
 function flightsOf(event, away) {
   if (event.type === "receive") return [{ event, from: event.from, to: event.member, lost: false }];
-  const lost = event.type === "message" && (away.includes(event.member) || away.includes(event.to));
+  if (event.type !== "message") return [];
+  // Between members that are both there, a message that hasn't arrived is still under way.
+  const lost =
+    (event.lost || event.routine) && (away.includes(event.member) || away.includes(event.to));
   return lost ? [{ event, from: event.member, to: event.to, lost }] : [];
 }

@@ -6,8 +6,8 @@ import { describeMember } from "./describe.js";
 const NUMBERS = /** @type {const} */ (["term", "lastIndex", "commit", "applied"]);
 const STATUSES = /** @type {const} */ (["applied", "committed", "pending", "missing"]);
 
-/** @param {{ member: Api.Member, newest: number, children?: Children }} props */
-export function MemberCard({ member, newest, children }) {
+/** @param {{ member: Api.Member, newest: number, hasLog: boolean, children?: Children }} props */
+export function MemberCard({ member, newest, hasLog, children }) {
   const { label, tone, icon } = describeMember(member);
   /** @type {[string, Children][]} */
   const facts = NUMBERS.map((name) => [t(name), member[name] ?? "–"]);
@@ -16,18 +16,21 @@ export function MemberCard({ member, newest, children }) {
     { class: `panel member ${tone}`, "aria-label": member.name },
     h(
       "div",
-      { class: "line" },
-      h("h2", { title: member.endpoint }, member.name),
-      h(Badge, { tone, icon }, label),
-      member.cut && h(Badge, { tone: "bad" }, t("isCut")),
-      member.delayMillis > 0 &&
-        h(Badge, { tone: "warn", icon: "clock" }, `+${member.delayMillis} ms`),
-      h("span", { class: "grow" }),
+      { class: "member-head" },
+      h(
+        "div",
+        { class: "line grow" },
+        h("h2", { title: member.endpoint }, member.name),
+        h(Badge, { tone, icon }, label),
+        member.cut && h(Badge, { tone: "bad" }, t("state.cut")),
+        member.delayMillis > 0 &&
+          h(Badge, { tone: "warn", icon: "clock" }, `+${member.delayMillis} ms`),
+      ),
       h(Facts, { facts }),
     ),
-    member.log.length > 0 && h(Log, { member, newest }),
+    member.log.length > 0 ? h(Log, { member, newest }) : hasLog && h("div", { class: "log" }),
     member.error && h("p", { class: "muted" }, member.error),
-    h("div", { class: "line actions" }, children),
+    h("div", { class: "actions" }, children),
   );
 }
 

@@ -2,21 +2,20 @@ import { useMemo, useRef } from "preact/hooks";
 import { useQuery } from "../core/query.js";
 
 const POLL_MILLIS = 400;
-const KEPT_DETAILS = 6000;
-const KEPT_MILESTONES = 300;
+const KEPT_MILESTONES = 60;
 
 /**
  * @typedef {object} Recording
  * @property {Api.RaftEvent[]} milestones roles, votes and faults
- * @property {Api.RaftEvent[]} details the other events, without heartbeats and reads
  * @property {Api.RaftEvent[]} fresh all events of the last answer
+ * @property {{ seq: number, index: number }} [write] the event with which the last write began
  * @property {number} [next] the server's cursor; absent before its first answer
  */
 
 /** @type {Recording} */
-const EMPTY = { milestones: [], details: [], fresh: [] };
+const EMPTY = { milestones: [], fresh: [] };
 
-/** Collects raft's events while the view is open, and forgets the oldest. */
+/** Follows raft's events, which the server keeps. */
 export function useRecording() {
   const kept = useRef(EMPTY);
   const { data, error } = useQuery(
@@ -38,24 +37,27 @@ export function useRecording() {
  * @returns {Recording}
  */
 function extend(old, { events, next }) {
-  const details = events.filter((event) => !isMilestone(event) && !isRoutine(event));
+  let { write } = old;
+  for (const event of events) {
+    const index = lastEntryOf(event);
+    if (index > (write?.index ?? 0)) write = { seq: event.seq, index };
+  }
   return {
     milestones: [...old.milestones, ...events.filter(isMilestone)].slice(-KEPT_MILESTONES),
-    details: [...old.details, ...details].slice(-KEPT_DETAILS),
     fresh: old === EMPTY ? [] : events,
+    write,
     next,
   };
 }
 
 /** @param {Api.RaftEvent} event */
-function isMilestone({ type }) {
-  return type === "role" || type === "vote" || type === "fault";
+function lastEntryOf(event) {
+  if (event.type === "append") return event.last;
+  const sends = event.type === "message" && event.message === "MsgApp" && event.entries > 0;
+  return sends ? event.index + event.entries : 0;
 }
 
 /** @param {Api.RaftEvent} event */
-export function isRoutine(event) {
-  return (
-    (event.type === "message" || event.type === "receive") &&
-    /^Msg(Heartbeat|ReadIndex)/.test(event.message)
-  );
+function isMilestone({ type }) {
+  return type === "role" || type === "vote" || type === "fault";
 }

@@ -1,37 +1,33 @@
 import { Fragment, h } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { formatMillis, t } from "../core/language.js";
+import { useQuery } from "../core/query.js";
 import { linkWith } from "../core/route.js";
 import { keepInSight, moveByArrows } from "../ui/controls.js";
 import { Icon } from "../ui/icon.js";
-import { Empty } from "../ui/states.js";
+import { Empty, whenLoaded } from "../ui/states.js";
 import { describeEvent } from "./describe.js";
-import { Stage, isAway } from "./stage.js";
-
-/** @import { Recording } from "./recording.js" */
+import { Stage } from "./stage.js";
 
 const STEP_MILLIS = 1200;
-const MOST_STEPS = 100;
+const POLL_MILLIS = 1000;
 
-/** @type {Partial<Record<Api.ActionName, Partial<Api.Member>>>} */
-const EFFECTS = {
-  stop: { state: "stopped" },
-  kill: { state: "killed" },
-  pause: { state: "paused" },
-  start: { state: "running" },
-  unpause: { state: "running" },
-  cut: { cut: true },
-  connect: { cut: false },
-  mend: { state: "running", cut: false },
-};
+/** @param {{ start: number }} props */
+export function Replay({ start }) {
+  const kept = useRef(/** @type {Api.Routes["raft/replay"] | undefined} */ (undefined));
+  // A message may still arrive, so even a complete replay is asked for again.
+  const result = useQuery("raft/replay", { start }, { everyMillis: POLL_MILLIS });
+  // The server forgets old events, perhaps while a teacher is still explaining them.
+  if (result.data?.steps.length || !kept.current) kept.current = result.data;
+  return whenLoaded({ ...result, data: kept.current }, ({ steps }) => h(Player, { steps }));
+}
 
 /**
  * Plays recorded events one by one. An election's milliseconds would be too short at any scale.
  *
- * @param {{ members: Api.Member[], recording: Recording, start: number }} props
+ * @param {{ steps: Api.ReplayStep[] }} props
  */
-export function Replay({ members, recording, start }) {
-  const steps = useSteps(recording, start);
+function Player({ steps }) {
   const [position, setPosition] = useState(0);
   const [playing, setPlaying] = useState(true);
   const advancing = playing && position < steps.length - 1;
@@ -57,7 +53,7 @@ export function Replay({ members, recording, start }) {
   return h(
     Fragment,
     null,
-    h(Scene, { members, milestones: recording.milestones, event }),
+    h(Scene, { event }),
     h(
       "div",
       { class: "journal replay" },
@@ -89,25 +85,6 @@ export function Replay({ members, recording, start }) {
   );
 }
 
-/**
- * The steps grow with the recording, and stay when it forgets them.
- *
- * @param {Recording} recording
- * @param {number} start
- */
-function useSteps({ milestones, details }, start) {
-  const steps = useRef(/** @type {Api.RaftEvent[]} */ ([])).current;
-  if (steps.length < MOST_STEPS) {
-    const after = steps.at(-1)?.seq ?? start - 1;
-    const more = [...milestones, ...details]
-      .filter(({ seq, type }) => seq > after && type !== "receive")
-      .sort((a, b) => a.seq - b.seq);
-    if (steps.length > 0 || more[0]?.seq === start)
-      steps.push(...more.slice(0, MOST_STEPS - steps.length));
-  }
-  return steps;
-}
-
 /** @param {{ steps: Api.RaftEvent[], position: number, seek: (to: number) => void }} props */
 function Steps({ steps, position, seek }) {
   const began = steps[0]?.at ?? 0;
@@ -130,39 +107,9 @@ function Steps({ steps, position, seek }) {
   );
 }
 
-/** @param {{ members: Api.Member[], milestones: Api.RaftEvent[], event: Api.RaftEvent }} props */
-function Scene({ members, milestones, event }) {
-  const then = members.map((member) => memberAt(member, milestones, event.seq));
-  const away = then.filter(isAway).map(({ name }) => name);
+/** @param {{ event: Api.ReplayStep }} props */
+function Scene({ event }) {
   const flights =
-    event.type === "message"
-      ? [
-          {
-            event,
-            from: event.member,
-            to: event.to,
-            lost: away.includes(event.member) || away.includes(event.to),
-          },
-        ]
-      : [];
-  return h(Stage, { members: then, flights, slow: true });
-}
-
-/**
- * A member as it was after an event. A role that wasn't recorded is left blank.
- *
- * @param {Api.Member} now
- * @param {Api.RaftEvent[]} milestones
- * @param {number} seq
- */
-function memberAt(now, milestones, seq) {
-  const own = milestones.filter(({ member }) => !member || member === now.name);
-  const then = { ...now };
-  if (own.some(({ type }) => type === "role")) Object.assign(then, { role: null, term: null });
-  if (own.some(({ type }) => type === "fault")) Object.assign(then, EFFECTS.mend);
-  for (const event of own.filter((milestone) => milestone.seq <= seq)) {
-    if (event.type === "role") Object.assign(then, { role: event.role, term: event.term });
-    if (event.type === "fault") Object.assign(then, EFFECTS[event.action]);
-  }
-  return then;
+    event.type === "message" ? [{ event, from: event.member, to: event.to, lost: event.lost }] : [];
+  return h(Stage, { members: event.members, flights, slow: true });
 }

@@ -1,7 +1,6 @@
 import { h } from "preact";
 import { ICONS } from "../ui/icon.js";
 import { describeMember } from "./describe.js";
-import { isRoutine } from "./recording.js";
 
 const RADIUS = 52;
 
@@ -11,12 +10,12 @@ const RADIUS = 52;
  *   Flight
  */
 
-/** @param {Api.Member} member */
+/** @param {Api.Drawn} member */
 export function isAway({ state, cut }) {
-  return cut || state !== "running";
+  return cut || (state !== "running" && state !== "stopping");
 }
 
-/** @param {{ members: Api.Member[], flights: Flight[], slow?: boolean }} props */
+/** @param {{ members: Api.Drawn[], flights: Flight[], slow?: boolean }} props */
 export function Stage({ members, flights, slow }) {
   const spread = Math.max(1, members.length / 4.5);
   const placed = members.map((member, index) => {
@@ -54,7 +53,7 @@ export function Stage({ members, flights, slow }) {
   );
 }
 
-/** @param {Point & { member: Api.Member }} props */
+/** @param {Point & { member: Api.Drawn }} props */
 function Disc({ member, x, y }) {
   const { label, tone, icon } = describeMember(member);
   const name = member.name.length > 9 ? `…${member.name.slice(-8)}` : member.name;
@@ -76,7 +75,7 @@ function Disc({ member, x, y }) {
  */
 function Packet({ flight: { event, lost }, from, to }) {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
-  const aside = (isRoutine(event) ? 0 : 17) / Math.hypot(dx, dy);
+  const aside = (event.routine ? 0 : 17) / Math.hypot(dx, dy);
   /** @param {number} part */
   const at = (part) => `${from.x + dx * part - dy * aside}px ${from.y + dy * part + dx * aside}px`;
   const label = event.message.replace(/^Msg/, "") + (lost || event.reject ? " ×" : "");
@@ -89,7 +88,7 @@ function Packet({ flight: { event, lost }, from, to }) {
       "data-answer": event.message.endsWith("Resp"),
       style: { "--from": at(0.15), "--rest": at(0.55), "--to": at(lost ? 0.55 : 0.85) },
     },
-    isRoutine(event)
+    event.routine
       ? h("circle", { r: 4 })
       : [
           h("rect", { x: -width / 2, y: -11, width, height: 22, rx: 11 }),

@@ -1,7 +1,10 @@
 export default /** @satisfies {Texts} */ ({
   quorum: ["{leader} leads", "Leader 是 {leader}"],
-  noQuorum: ["No quorum", "沒有 quorum"],
-  electing: ["No leader yet", "還沒有 leader"],
+  atPresent: ["Now: {text}", "現在：{text}"],
+  cardsAreLive: [
+    "These cards show the members as they are now, not as in the replay.",
+    "這些卡片顯示 member 現在的狀態，而不是重播中的狀態。",
+  ],
   majority: [
     "A write needs {majority} of {count} members.",
     "寫入需要 {count} 個 member 中的 {majority} 個同意。",
@@ -27,7 +30,9 @@ export default /** @satisfies {Texts} */ ({
   "state.killed": ["Killed", "已強制終止"],
   "state.starting": ["Starting", "啟動中"],
   "state.unreachable": ["Unreachable", "連不上"],
-  isCut: ["Cut off", "已斷線"],
+  "state.stopping": ["Stopping", "停止中"],
+  "state.cut": ["Cut off", "已斷線"],
+  "state.slow": ["Slowed down", "已減速"],
   term: ["Term", "Term"],
   lastIndex: ["Log", "Log"],
   commit: ["Commit", "Commit"],

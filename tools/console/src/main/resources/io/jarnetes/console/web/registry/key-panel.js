@@ -3,7 +3,6 @@ import { useEffect, useState } from "preact/hooks";
 import { formatNumber, t } from "../core/language.js";
 import { useQuery } from "../core/query.js";
 import { link, linkWith, positive } from "../core/route.js";
-import { useCommand } from "../ui/commands.js";
 import { Badge, Facts, Tabs, Toggle, moveByArrows } from "../ui/controls.js";
 import { Empty, Notice, whenLoaded } from "../ui/states.js";
 import { Difference } from "../values/difference.js";
@@ -50,7 +49,6 @@ function Stored({ params, info: { readOnly }, state, value }) {
     // The value comes from etcd, and may be ahead of the journal, from which the history comes.
     { version: `${Math.min(written, state.revision)} ${state.compacted}` },
   );
-  const write = history.data?.writes.find(({ revision }) => revision === written);
   const tabs = {
     value: value.language === "yaml" ? "YAML" : t("value"),
     raw: t("raw"),
@@ -67,7 +65,8 @@ function Stored({ params, info: { readOnly }, state, value }) {
   return h(
     Fragment,
     null,
-    h(Summary, { name: key, value, write }),
+    h(Summary, { name: key, value, writes: history.data?.writes ?? [] }),
+    isExposed(value) && h(Notice, { tone: "warn" }, t("exposed")),
     h(
       Tabs,
       { tabs, current: tab },
@@ -82,9 +81,22 @@ function Stored({ params, info: { readOnly }, state, value }) {
   );
 }
 
-/** @param {{ name: string, value: Api.Value, write?: Api.Write }} props */
-function Summary({ name, value, write }) {
-  const ripple = write && link("ripple", { from: write.revision, rev: write.revision, key: name });
+/** @param {Api.Value} value */
+function isExposed({ secret, object, encryption }) {
+  return secret && object !== null && !encryption;
+}
+
+/** @param {Api.Write | undefined} write */
+function author(write) {
+  if (!write) return null;
+  const href = link("ripple", { from: write.revision, rev: write.revision, key: write.key });
+  return h("a", { href, title: t("toRipple") }, authorOf(write));
+}
+
+/** @param {{ name: string, value: Api.Value, writes: Api.Write[] }} props */
+function Summary({ name, value, writes }) {
+  const write = writes.find(({ revision }) => revision === value.revision);
+  const deletion = writes.find(({ revision }) => revision === value.deletedAt);
   return h(
     "div",
     { class: "panel-head" },
@@ -93,10 +105,15 @@ function Summary({ name, value, write }) {
       { class: "line" },
       h("h1", { class: "grow key" }, name),
       value.deletedAt &&
-        h(Badge, { tone: "bad" }, t("deletedAt", { revision: estimated(value.deletedAt, write) })),
+        h(
+          Badge,
+          { tone: "bad" },
+          t("deletedAt", { revision: estimated(value.deletedAt, deletion) }),
+        ),
       h(Doubts, { salvage: value.salvage }),
       value.encryption &&
-        h(Badge, { tone: "warn", icon: "lock" }, t("encrypted", value.encryption)),
+        h(Badge, { tone: "good", icon: "lock" }, t("encrypted", value.encryption)),
+      isExposed(value) && h(Badge, { tone: "bad", icon: "warning" }, t("notEncrypted")),
       h(Badge, { tone: "accent" }, t(`format.${value.format}`)),
     ),
     explainFoldersOf([name]),
@@ -109,7 +126,8 @@ function Summary({ name, value, write }) {
         [t("salvage.reason"), value.salvage?.reason || null],
         [t("bytes"), formatNumber(value.bytes)],
         [t("lease"), value.lease && describeLease(value.lease)],
-        [t("author"), write && h("a", { href: ripple, title: t("toRipple") }, authorOf(write))],
+        [t("author"), author(write)],
+        [t("deleter"), author(deletion)],
       ],
     }),
   );
@@ -139,20 +157,21 @@ function Raw(props) {
   return useValuePane({
     ...props,
     path: "registry/raw",
-    show: ({ base64 }) => h(HexDump, { base64 }),
+    show: ({ base64, masked }) =>
+      masked && !base64 ? h("p", { class: "caption" }, t("bytesMasked")) : h(HexDump, { base64 }),
   });
 }
 
 /** @param {Api.History & { written: number }} props */
-function History({ writes, complete, commands, written }) {
-  useCommand({ commands });
+function History({ writes, complete, compacted, written }) {
   const rows = writes.map((write) =>
     h(
       WriteRow,
       {
         key: write.revision,
         write,
-        href: linkWith({ rev: write.revision, tab: "diff" }),
+        // The write that a compaction has kept is the key's last one at the oldest revision.
+        href: linkWith({ rev: Math.max(write.revision, compacted), tab: "diff" }),
         current: write.revision === written,
       },
       h("strong", null, t(`event.${write.event}`)),

@@ -10,6 +10,7 @@ export default /** @satisfies {Texts} */ ({
     "Try fewer words. Values aren't searched.",
     "請少用幾個字試試；搜尋範圍不包含值。",
   ],
+  onlyDeletedMatch: ["Only deleted keys match", "只有已刪除的 key 符合"],
   previousKeys: ["Previous keys", "上一頁"],
   nextKeys: ["More keys", "下一頁"],
   "controllers/": ["ReplicationControllers", "存放 ReplicationController"],
@@ -66,6 +67,15 @@ export default /** @satisfies {Texts} */ ({
   leaseExpired: ["{id}, expired", "{id}，已過期"],
   deletedAt: ["Deleted at {revision}", "已於 {revision} 刪除"],
   encrypted: ["Encrypted: {provider}, {keyName}", "已加密：{provider}、{keyName}"],
+  notEncrypted: ["Not encrypted in etcd", "在 etcd 中未加密"],
+  exposed: [
+    "Anybody who can read etcd or a backup of it can read this Secret. Only this page masks it: see its raw bytes.",
+    "任何能讀取 etcd 或其備份的人都能讀到這個 Secret。只有這個頁面會遮蔽它，請看它的原始位元組。",
+  ],
+  bytesMasked: [
+    "This page masks the bytes. Whoever reads etcd gets them all.",
+    "這個頁面遮蔽了位元組；直接讀取 etcd 的人會拿到全部內容。",
+  ],
   "format.JSON": ["JSON", "JSON"],
   "format.protobuf": ["protobuf", "protobuf"],
   "format.text": ["Text", "文字"],

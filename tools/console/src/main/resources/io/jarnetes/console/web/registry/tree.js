@@ -3,7 +3,7 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { formatNumber, t } from "../core/language.js";
 import { useQuery } from "../core/query.js";
 import { amend, linkWith, positive } from "../core/route.js";
-import { CommandLine, useCommand } from "../ui/commands.js";
+import { CommandLine } from "../ui/commands.js";
 import { Badge, Toggle, keepInSight, moveByArrows } from "../ui/controls.js";
 import { Icon } from "../ui/icon.js";
 import { Empty, whenLoaded } from "../ui/states.js";
@@ -52,7 +52,7 @@ export function TreePanel({ params, state }) {
       state.status === "loading"
         ? h("p", { class: "loading" }, t("status.loading"))
         : data?.entries.length === 0 && !listing.back
-          ? nothingFound(params)
+          ? nothingFound(params, data)
           : h(Entries, { listing, params }),
     ),
     h(
@@ -64,8 +64,15 @@ export function TreePanel({ params, state }) {
   );
 }
 
-/** @param {Address} params */
-function nothingFound({ q }) {
+/**
+ * @param {Address} params
+ * @param {Api.Tree} tree
+ */
+function nothingFound({ q }, { deletedMatch }) {
+  if (deletedMatch) {
+    const show = h("a", { class: "button", href: linkWith({ deleted: 1 }) }, t("showDeleted"));
+    return h(Empty, { icon: "search", title: t("onlyDeletedMatch") }, show);
+  }
   return q
     ? h(Empty, { icon: "search", title: t("noMatch") }, t("noMatchAdvice"))
     : h(
@@ -92,14 +99,23 @@ function useListing(prefix, params, version) {
       q,
       rev: positive(params.rev),
       deleted: Boolean(params.deleted),
-      after: cursors.at(-1),
+      from: cursors.at(-1),
       limit: PAGE_KEYS,
     },
     { version },
   );
-  const chosen = q ? "" : (params.prefix ?? "");
-  useCommand(prefix === chosen && (params.prefix || !params.key) ? result.data : undefined);
   const next = result.data?.next;
+
+  // Turns to the page of a newly chosen key, once, so that the reader can turn away again.
+  const target = params.prefix ?? params.key;
+  useLayoutEffect(() => {
+    if (!result.data || q || !target?.startsWith(prefix) || target === prefix) return;
+    const listed = result.data.entries.some(({ key, folder }) =>
+      folder ? target.startsWith(key) : target === key,
+    );
+    if (!listed && (next || cursors.length > 0)) setPaging({ q, cursors: [target] });
+  }, [target, Boolean(result.data)]);
+
   return {
     result,
     back: cursors.length > 0 ? () => setPaging({ q, cursors: cursors.slice(0, -1) }) : null,

@@ -3,7 +3,6 @@ import { useState } from "preact/hooks";
 import { formatBytes, formatNumber, t } from "../core/language.js";
 import { useQuery } from "../core/query.js";
 import { linkWith } from "../core/route.js";
-import { CommandLine } from "../ui/commands.js";
 import { moveByArrows } from "../ui/controls.js";
 import { Empty, Notice } from "../ui/states.js";
 
@@ -70,7 +69,6 @@ export function UsagePanel({ detailed }) {
       h(Parts, usage.parts),
       h(Charts, usage),
       usage.problems.length > 0 && h(Notice, { tone: "warn" }, usage.problems[0]),
-      data?.commands.map((command) => h(CommandLine, { command })),
     ),
     h("div", { class: "panel-foot" }, t("chooseKeyAdvice")),
   );
@@ -82,7 +80,7 @@ function Summary(parts) {
     "div",
     { class: "usage-summary" },
     h(Parts, parts),
-    h("a", { class: "button", href: linkWith({ usage: 1 }) }, t("usage")),
+    h("a", { class: "button", href: linkWith({ usage: 1, prefix: null, q: null }) }, t("usage")),
   );
 }
 

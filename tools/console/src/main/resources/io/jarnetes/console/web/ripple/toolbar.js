@@ -20,10 +20,10 @@ function labelOf(start) {
 }
 
 /**
- * @param {Omit<ViewProps, "info"> & { starts: Api.Start[], from?: number, chosen?: Api.Write }}
- *   props
+ * @param {Omit<ViewProps, "info"> & { starts: Api.Start[], from?: number, chosen?: Api.Write,
+ *   following: boolean, unfollow: () => void }} props
  */
-export function Toolbar({ params, state, starts, from, chosen }) {
+export function Toolbar({ params, state, starts, from, chosen, following, unfollow }) {
   const family = params.root ?? chosen?.root?.uid;
   const newer = from && from < (starts[0]?.from ?? 0);
   const fixed = { from: from ?? "all" };
@@ -32,7 +32,7 @@ export function Toolbar({ params, state, starts, from, chosen }) {
   return h(
     "div",
     { class: "panel toolbar" },
-    h(StartMenu, { params, starts }),
+    h(StartMenu, { params: following ? { ...params, from: "" } : params, starts, unfollow }),
     newer &&
       h(
         "a",
@@ -51,8 +51,8 @@ export function Toolbar({ params, state, starts, from, chosen }) {
   );
 }
 
-/** @param {{ params: ViewProps["params"], starts: Api.Start[] }} props */
-function StartMenu({ params: { from = "", tab, noise }, starts }) {
+/** @param {{ params: ViewProps["params"], starts: Api.Start[], unfollow: () => void }} props */
+function StartMenu({ params: { from = "", tab, noise }, starts, unfollow }) {
   const [latest] = starts;
   const options = new Map([
     ["", t("latestCommand") + (latest ? ` · ${titleOf(latest)}` : "")],
@@ -62,6 +62,7 @@ function StartMenu({ params: { from = "", tab, noise }, starts }) {
   if (!options.has(from)) options.set(from, `${t("revision")} ${from}`);
   /** @param {Event} event */
   function onChange(event) {
+    unfollow();
     location.hash = link("ripple", {
       from: /** @type {HTMLSelectElement} */ (event.target).value,
       tab,

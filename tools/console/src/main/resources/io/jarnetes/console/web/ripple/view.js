@@ -2,8 +2,8 @@ import { h } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { formatNumber, t } from "../core/language.js";
 import { useQuery } from "../core/query.js";
-import { linkWith, positive } from "../core/route.js";
-import { CommandLine, useCommand } from "../ui/commands.js";
+import { amend, linkWith, positive } from "../core/route.js";
+import { CommandLine } from "../ui/commands.js";
 import { moveByArrows } from "../ui/controls.js";
 import { Icon } from "../ui/icon.js";
 import { Empty, Notice, whenLoaded } from "../ui/states.js";
@@ -16,22 +16,23 @@ import { WritePanel } from "./write-panel.js";
 const PAGE_WRITES = 120;
 
 /**
- * Its address has `from` (a revision, or "all"; without it the view follows the latest command),
+ * Its address has `from` (a revision, or "all"; a view that opens without it follows the latest command),
  * `to`, `root` and `noise`, and for the chosen write `rev`, `key` and `tab`.
  *
  * @param {ViewProps} props
  */
 export function RippleView(props) {
-  const { revision, caughtUp, status } = props.state;
+  const { revision, caughtUp, message } = props.state;
   const starts = useQuery("ripple/starts", {}, { version: `${revision} ${caughtUp}` });
-  if (!starts.data && !caughtUp && status !== "unreachable")
+  if (!starts.data && !caughtUp && !message)
     return h(Empty, { icon: "clock", title: t("status.loading") });
   return whenLoaded(starts, ({ writes }) => h(Ripple, { ...props, starts: writes }));
 }
 
 /** @param {ViewProps & { starts: Api.Start[] }} props */
 function Ripple({ params, info, state, starts }) {
-  const from = params.from ? positive(params.from) : starts[0]?.from;
+  const { following, unfollow } = useFollowing(params, starts[0]?.from);
+  const from = following ? starts[0]?.from : positive(params.from);
   const to = positive(params.to);
   const result = useQuery(
     "ripple",
@@ -45,11 +46,10 @@ function Ripple({ params, info, state, starts }) {
     ? (writes.find((write) => write.revision === subjectAt) ?? writes[0])
     : undefined;
   const chosen = writes.find((write) => writeId(write) === `${params.rev} ${params.key}`) ?? first;
-  useCommand(chosen ? undefined : result.data);
   return h(
     "div",
     { class: "view ripple" },
-    h(Toolbar, { params, state, starts, from, chosen }),
+    h(Toolbar, { params, state, starts, from, chosen, following, unfollow }),
     h(
       "section",
       { class: "panel", "aria-label": t("writes") },
@@ -63,6 +63,23 @@ function Ripple({ params, info, state, starts }) {
         : h(Invitation, info),
     ),
   );
+}
+
+/**
+ * Keeps the latest command in the address, so that a copy of the address shows that command.
+ *
+ * @param {ViewProps["params"]} params
+ * @param {number | undefined} latest
+ */
+function useFollowing({ from, to, rev, root }, latest) {
+  const followed = useRef("");
+  const following = !from || (from === followed.current && !to && !rev && !root);
+  useLayoutEffect(() => {
+    if (!following || !latest || from === String(latest)) return;
+    followed.current = String(latest);
+    amend({ from: latest });
+  }, [following, latest, from]);
+  return { following, unfollow: () => (followed.current = "") };
 }
 
 /** @param {Api.Info} info */

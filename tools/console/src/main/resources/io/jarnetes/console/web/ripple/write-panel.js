@@ -3,7 +3,6 @@ import { useRef } from "preact/hooks";
 import { formatMillis, t } from "../core/language.js";
 import { useQuery } from "../core/query.js";
 import { link } from "../core/route.js";
-import { useCommand } from "../ui/commands.js";
 import { Facts, Tabs } from "../ui/controls.js";
 import { Icon } from "../ui/icon.js";
 import { Empty, whenLoaded } from "../ui/states.js";
@@ -51,10 +50,8 @@ export function WritePanel({ write, tab, info: { readOnly } }) {
 }
 
 /** @param {{ write: Api.Write }} props */
-function Way({ write: { key, revision } }) {
+function Way({ write: { revision } }) {
   const result = useQuery("way", { revision }, { everyMillis: WAY_MILLIS });
-  // No command prints the way, so the bar keeps to the write itself.
-  useCommand(useQuery("registry/diff", { key, to: revision }).data);
   // The server forgets old ways, perhaps while a teacher is still explaining this one.
   const fullest = useRef(result.data);
   if (result.data && result.data.steps.length >= (fullest.current?.steps.length ?? 0))

@@ -27,6 +27,7 @@ const VIEWS = {
 export function App() {
   const { view, params } = useRoute();
   const connection = useConnection();
+  const { info, state } = connection;
   const name = viewNames(connection).find((known) => known === view);
   chooseLanguage(params.lang);
   const title = name ? `${t(`view.${name}`)} · Jarnetes` : "Jarnetes";
@@ -40,9 +41,9 @@ export function App() {
     h(Header, { view, connection }),
     h("div", { class: "trouble", role: "alert" }, trouble(connection, view)),
     // Lessons and challenges have their commands in the text.
-    name === "lessons" || name === "challenge" || !connection.state
+    name === "lessons" || name === "challenge" || !name || !info || !state
       ? main
-      : h(CommandBar, { key: view }, main),
+      : h(CommandBar, { key: view, view, params, info, state }, main),
   );
 }
 
@@ -60,9 +61,9 @@ function trouble({ phase, info, state }, view) {
   // The usual advice names a repair.
   const texts = info?.challenge ? "challenge" : "advice";
   if (state?.status === "no-quorum") return h(Notice, { tone: "warn" }, t(`${texts}.no-quorum`));
+  if (state?.status === "unreadable") return h(Notice, { tone: "bad" }, state.message);
   return (
-    state?.status === "unreachable" &&
-    h(Notice, { tone: "bad" }, t(`${texts}.unreachable`), " ", state.message)
+    state?.status === "away" && h(Notice, { tone: "bad" }, t(`${texts}.away`), " ", state.message)
   );
 }
 

@@ -1,5 +1,4 @@
 import { h } from "preact";
-import { useState } from "preact/hooks";
 import { t } from "../core/language.js";
 import { useQuery } from "../core/query.js";
 import { CommandLine } from "../ui/commands.js";
@@ -11,15 +10,26 @@ const EVERY_MILLIS = 5000;
  * What `jarnetes status` finds. It takes only the header's spare room, and opens above the view, so
  * that no button moves under the pointer when a fault is found.
  *
- * @param {{ status?: string, challenge: boolean }} props a change of etcd's status is a reason to
- *   look again at once
+ * @param {{ state: Api.State, challenge: boolean }} props
  */
-export function Findings({ status, challenge }) {
-  const { data, error } = useQuery("findings", {}, { version: status, everyMillis: EVERY_MILLIS });
-  const findings =
-    error && !error.temporary
-      ? [{ cause: `${t("findings.unknown")} ${error.message}`, effects: [], commands: [] }]
-      : (data?.findings ?? []);
+export function Findings({ state: { status, faults }, challenge }) {
+  const now = JSON.stringify(faults);
+  const { data, error } = useQuery(
+    "findings",
+    {},
+    { version: `${status} ${now}`, everyMillis: EVERY_MILLIS },
+  );
+  let findings = data?.findings ?? [];
+  if (error && !error.temporary) {
+    findings = [bare(`${t("findings.unknown")} ${error.message}`)];
+  } else if (JSON.stringify(data?.faults) !== now && !challenge) {
+    // An examination takes seconds, and the last one began before a fault was made or mended.
+    findings = [...new Set(faults.map(({ member }) => member))].map((name) => {
+      const own = faults.filter(({ member }) => member === name);
+      const cause = `${name}: ${own.map(({ fault }) => t(`state.${fault}`)).join(", ")}`;
+      return { ...bare(cause), effects: [t("findings.pending")] };
+    });
+  }
   return h(
     "div",
     { class: "findings", "aria-live": "polite" },
@@ -27,30 +37,32 @@ export function Findings({ status, challenge }) {
   );
 }
 
+/**
+ * @param {string} cause
+ * @returns {Api.Finding}
+ */
+function bare(cause) {
+  return { cause, effects: [], commands: [] };
+}
+
 /** @param {{ findings: Api.Finding[], challenge: boolean }} props */
 function List({ findings, challenge }) {
-  const [open, setOpen] = useState(false);
   const label = challenge
     ? t("challenge.symptoms")
     : t("findings.count", { count: findings.length });
-  /** @param {KeyboardEvent} event */
-  const onKeyDown = ({ key }) => key === "Escape" && setOpen(false);
-  return h(
-    "div",
-    { onKeyDown },
+  return [
     h(
       "button",
-      { class: "quiet root-cause", "aria-expanded": open, onClick: () => setOpen(!open) },
+      { class: "quiet root-cause", popovertarget: "finding-list" },
       h(Badge, { tone: "bad", icon: "warning" }, label),
       !challenge && h("span", { lang: "en" }, findings[0]?.cause),
     ),
-    open &&
-      h(
-        "div",
-        { class: "finding-list" },
-        findings.map((finding) => h(Finding, finding)),
-      ),
-  );
+    h(
+      "div",
+      { class: "finding-list", id: "finding-list", popover: "auto" },
+      findings.map((finding) => h(Finding, finding)),
+    ),
+  ];
 }
 
 /** @param {Api.Finding} finding */

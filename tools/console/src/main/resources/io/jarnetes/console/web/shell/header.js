@@ -42,10 +42,8 @@ export function Header({ view, connection }) {
     h("nav", { "aria-label": t("views") }, links),
     connection.phase === "open" &&
       connection.info?.source.kind === "up" &&
-      h(Findings, {
-        status: connection.state?.status,
-        challenge: Boolean(connection.info.challenge),
-      }),
+      connection.state &&
+      h(Findings, { state: connection.state, challenge: Boolean(connection.info.challenge) }),
     connection.info?.readOnly && h(Badge, { icon: "lock" }, t("readOnly")),
     h(Status, connection),
     h(CopyButton, { text: `${location.origin}/${linkWith({})}`, label: t("share"), icon: "link" }),
@@ -57,7 +55,7 @@ export function Header({ view, connection }) {
 /** @param {Connection} connection */
 function Status({ phase, info, state }) {
   const status = phase === "open" ? (state?.status ?? "loading") : phase;
-  const waiting = status === "connecting" || status === "loading";
+  const waiting = status === "connecting" || status === "loading" || status === "electing";
   const text = t(
     status === "ok" && info?.source.kind === "snapshot" ? "status.snapshot" : `status.${status}`,
   );

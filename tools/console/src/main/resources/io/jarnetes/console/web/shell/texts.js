@@ -9,14 +9,16 @@ export default /** @satisfies {Texts} */ ({
   "status.ok": ["Live", "即時"],
   "status.snapshot": ["Snapshot", "快照"],
   "status.no-quorum": ["No quorum", "沒有 quorum"],
-  "status.unreachable": ["etcd is away", "連不上 etcd"],
+  "status.electing": ["No leader yet", "還沒有 leader"],
+  "status.unreadable": ["Can't read etcd", "無法讀取 etcd"],
+  "status.away": ["etcd is away", "連不上 etcd"],
   "status.offline": ["Reconnecting", "重新連線中"],
   "status.unauthorized": ["Locked", "已鎖定"],
   "advice.no-quorum": [
     "etcd has no quorum: you can read, but nobody can write. Raft shows which members to bring back.",
     "etcd 沒有 quorum：可以讀取，但無法寫入。請到 Raft 頁面查看該恢復哪些 member。",
   ],
-  "advice.unreachable": [
+  "advice.away": [
     "No member of etcd answers, so this is the last known state. Start a member.",
     "etcd 的 member 都沒有回應，這是最後已知的狀態。請啟動 member。",
   ],
@@ -28,6 +30,7 @@ export default /** @satisfies {Texts} */ ({
   "findings.cause": ["Cause", "原因"],
   "findings.effect": ["Effect", "影響"],
   "findings.next": ["Next", "下一步"],
+  "findings.pending": ["The cluster is still being examined…", "仍在檢查叢集…"],
   "findings.unknown": ["The cluster couldn't be examined:", "無法檢查叢集："],
   locked: ["This console is locked", "主控台已鎖定"],
   lockedAdvice: [
@@ -44,6 +47,8 @@ export default /** @satisfies {Texts} */ ({
   notCopied: ["Select it and copy by hand", "請自行選取並複製"],
   terminal: ["In a terminal", "對應的指令"],
   noCommand: ["No command for this.", "沒有對應的指令。"],
+  etcdHasForgotten: ["etcd has compacted some of this.", "其中有些內容已被 etcd compact。"],
+  connectFirst: ["New shell? First load jarnetes.env", "新的 shell？請先載入 jarnetes.env"],
   loading: ["Loading…", "載入中…"],
   failed: ["That didn't work", "操作沒有成功"],
   retrying: ["The page keeps trying by itself.", "頁面會自動重試。"],

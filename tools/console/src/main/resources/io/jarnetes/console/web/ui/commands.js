@@ -1,70 +1,80 @@
 import { createContext, h } from "preact";
 import { useContext, useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
 import { t } from "../core/language.js";
+import { useQuery } from "../core/query.js";
 import { Icon } from "./icon.js";
 
 /** @typedef {(command: string) => void} Show */
 const Bar = createContext(/** @type {{ pin: Show, preview: Show }} */ ({ pin() {}, preview() {} }));
 
 /**
- * Puts a bar below its children with the command for what was done last, or for the button under
- * the pointer. Commands with names in them come from the server, which quotes them.
+ * Puts a bar below its children. It has the command that the server derives from the view's
+ * address, or that of the button which is under the pointer or was pressed at this address.
  *
- * @param {{ children?: Children }} props
+ * @param {ViewProps & { view: string, children?: Children }} props
  */
-export function CommandBar({ children }) {
-  const [pinned, pin] = useState(/** @type {string | null} */ (null));
+export function CommandBar({ view, params, info, state, children }) {
+  const address = { ...params, view };
+  const id = JSON.stringify(address);
+  const { data, asked, error } = useQuery("registry/command", address, {
+    version: `${state.status} ${state.compacted} ${view === "registry" && state.revision}`,
+  });
+  const [pinned, pin] = useState("");
   const [previewed, preview] = useState("");
+  useLayoutEffect(() => pin(""), [id]);
   const value = useMemo(() => ({ pin, preview }), []);
-  const command = previewed || pinned;
+  const command = previewed || pinned || (!error && data?.command);
   return h(
     Bar.Provider,
     { value },
     children,
     h(
       "footer",
-      { class: "command-bar" },
+      { class: "command-bar", "aria-busy": !error && JSON.stringify(asked) !== id },
       h("strong", null, t("terminal")),
-      command ? h(CommandLine, { command }) : command === "" && t("noCommand"),
+      command
+        ? h(CommandLine, { command })
+        : h("span", { class: "grow" }, (data || error) && t("noCommand")),
+      !error && data?.compacted && h("span", { class: "aside" }, t("etcdHasForgotten")),
+      info.connect &&
+        h(
+          "span",
+          { class: "aside setup" },
+          t("connectFirst"),
+          h(CopyButton, { text: info.connect, label: info.connect }),
+        ),
     ),
   );
-}
-
-/** @param {Api.Commands | undefined} shown what the calling component shows, once it is loaded */
-export function useCommand(shown) {
-  const command = shown && (shown.commands[0] ?? "");
-  const { pin } = useContext(Bar);
-  // A later effect could replace the command of a button that has got the focus meanwhile.
-  useLayoutEffect(() => {
-    if (command !== undefined) pin(command);
-  }, [command]);
 }
 
 /**
  * A disabled one can still be focused, so that its command can be read and copied.
  *
- * @param {{ command?: string, disabled?: boolean, primary?: boolean, onClick: () => void,
+ * @param {{ command: string, slot?: string, disabled?: boolean, primary?: boolean, onClick: () => void,
  *   children?: Children }} props
  */
-export function CommandButton({ command = "", disabled, primary, onClick, children }) {
+export function CommandButton({ command, slot, disabled, primary, onClick, children }) {
   const { pin, preview } = useContext(Bar);
   useEffect(() => () => preview(""), [command]);
   const show = () => {
     preview("");
-    if (command) pin(command);
+    pin(command);
   };
   return h(
     "button",
     {
       class: primary ? "button primary" : "button",
       title: command,
+      "data-slot": slot,
       "aria-disabled": disabled,
       onPointerEnter: () => preview(command),
       onPointerLeave: () => preview(""),
       onFocus: show,
-      onClick() {
+      /** @param {MouseEvent} click */
+      onClick({ detail }) {
         show();
-        if (!disabled) onClick();
+        // The second click of a double click would hit the button that undoes the first.
+        if (!disabled && detail < 2) onClick();
       },
     },
     children,

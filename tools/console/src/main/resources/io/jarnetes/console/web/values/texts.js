@@ -12,6 +12,7 @@ export default /** @satisfies {Texts} */ ({
   inferred: ["{what} (inferred)", "{what}（推測）"],
   revision: ["Revision", "Revision"],
   author: ["Written by", "寫入者"],
+  deleter: ["Deleted by", "刪除者"],
   difference: ["Difference", "差異"],
   between: ["Revision {from} → {to}", "Revision {from} → {to}"],
   noDifference: ["Nothing that is shown here has changed.", "這裡顯示的內容沒有變動。"],
@@ -20,6 +21,10 @@ export default /** @satisfies {Texts} */ ({
   revealed: ["This Secret is no longer masked.", "這個 Secret 目前沒有遮蔽。"],
   reveal: ["Reveal", "顯示內容"],
   mask: ["Mask", "遮蔽"],
+  onlyHere: [
+    "etcd has compacted the earlier revision. Only this console still has it.",
+    "etcd 已經 compact 了較早的 revision，只有這個主控台還保留著它。",
+  ],
   truncated: [
     "Only the beginning is shown. The command below prints all of it.",
     "這裡只顯示開頭，下方的指令會印出全部內容。",

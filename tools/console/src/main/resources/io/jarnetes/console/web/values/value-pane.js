@@ -2,7 +2,6 @@ import { h } from "preact";
 import { useState } from "preact/hooks";
 import { t } from "../core/language.js";
 import { useQuery } from "../core/query.js";
-import { CommandButton, useCommand } from "../ui/commands.js";
 import { Notice, whenLoaded } from "../ui/states.js";
 
 /** @typedef {"registry/object" | "registry/raw" | "registry/diff"} Path */
@@ -28,18 +27,18 @@ export function useValuePane({ path, params, readOnly, show, version }) {
   const [reveal, setReveal] = useState(false);
   const [secret, setSecret] = useState(false);
   const result = useQuery(path, { ...params, reveal }, { version });
-  const command = result.data?.commands[0];
-  useCommand(result.data);
   const onClick = () => {
     setSecret(true);
     setReveal(!reveal);
   };
-  const action = !readOnly && h(CommandButton, { command, onClick }, t(reveal ? "mask" : "reveal"));
+  const action =
+    !readOnly && h("button", { class: "button", onClick }, t(reveal ? "mask" : "reveal"));
   const masked = t(readOnly ? "maskedForGood" : "masked");
   return whenLoaded(result, (content) => [
     (content.masked || secret) &&
       h(Notice, { tone: reveal ? "warn" : "plain", action }, reveal ? t("revealed") : masked),
     content.problem && h(Notice, { tone: "warn" }, t("undecodable", { problem: content.problem })),
+    content.compacted && h(Notice, null, t("onlyHere")),
     content.truncated && h(Notice, null, t("truncated")),
     // Masking takes effect at once, without waiting for the server.
     !content.problem &&

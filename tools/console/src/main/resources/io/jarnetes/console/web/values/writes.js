@@ -16,6 +16,8 @@ export function titleOf({ object, key }) {
 /** @param {Api.Write} write */
 export function authorOf({ author }) {
   const what = author.name || t(`lane.${author.lane}`);
+  // `registry history` has only the name. The request may say more.
+  if (!what.startsWith(author.caller)) return `${author.caller} (${what})`;
   return author.inferred ? t("inferred", { what }) : what;
 }
 
@@ -58,6 +60,6 @@ export function WriteRow({ write, href, current, children }) {
       h("span", { class: "muted" }, " ", write.note ?? write.changed.join(", ")),
     ),
     h(Doubts, { salvage: write.salvage, brief: true }),
-    h("span", { class: "author clip" }, authorOf(write)),
+    h("span", { class: "author clip", title: authorOf(write) }, authorOf(write)),
   );
 }

@@ -3,6 +3,7 @@ package io.jarnetes.apiserver.server.endpoints.connect;
 import io.jarnetes.apiserver.formats.errors.ApiException;
 import io.jarnetes.apiserver.server.endpoints.request.RequestInfo;
 import io.jarnetes.apiserver.server.nodes.NodeRoutes;
+import io.jarnetes.apiserver.server.trace.RequestListener;
 import io.jarnetes.base.tls.SocketTls;
 import io.jarnetes.kubemodel.simulated.WorkerAdvice;
 import io.jarnetes.net.Urls;
@@ -41,21 +42,19 @@ record Backend(
         return RemoteServer.connectingWithin(timeout, hostHeader, host, route, tls);
     }
 
-    /** The error for a request that needs a real node: a sentence that kubectl prints as it is. */
+    /** The error for a request that needs a real node. A Java test also gets it as a warning. */
     static ApiException simulated(RequestInfo info, WorkerAdvice workers) {
-        if (info.resource().equals("nodes")) {
-            return ApiException.notImplemented(
-                    "simulated nodes have no kubelet to talk to. " + workers.text());
-        }
-        return ApiException.notImplemented(
-                "simulated nodes run no containers, so there "
-                        + switch (info.subresource()) {
-                            case "exec" -> "is nowhere to run a command";
-                            case "attach" -> "is no process to attach to";
-                            case "portforward" -> "are no ports to forward";
-                            default -> "is no server to connect to";
-                        }
-                        + ". "
-                        + workers.text());
+        String problem =
+                info.resource().equals("nodes")
+                        ? "simulated nodes have no kubelet to talk to"
+                        : "simulated nodes run no containers, so there "
+                                + switch (info.subresource()) {
+                                    case "exec" -> "is nowhere to run a command";
+                                    case "attach" -> "is no process to attach to";
+                                    case "portforward" -> "are no ports to forward";
+                                    default -> "is no server to connect to";
+                                };
+        RequestListener.current().missing(problem);
+        return ApiException.impossible(problem + ". " + workers.text());
     }
 }

@@ -68,7 +68,7 @@ record PodStreams(Listers listers, NodeRoutes nodes) {
         if (nodes.config().isControlPlane(node)
                 && info.namespace().equals("kube-system")
                 && info.subresource().equals("exec")) {
-            throw ApiException.notImplemented(
+            throw ApiException.impossible(
                     "the control plane's programs run without containers here, so type the command, such as etcdctl, in your own shell");
         }
         if (nodes.isSimulated(node)) {

@@ -13,6 +13,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -26,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record ProxyBackends(Listers listers, NodeRoutes nodes, RandomGenerator random) {
 
-    private record Endpoint(JsonNode address, int port) {}
+    private record Endpoint(JsonNode target, String ip, int port) {}
 
     Backend find(RequestInfo info) {
         ProxyTarget target = ProxyTarget.of(info.resource(), info.name());
@@ -86,14 +87,12 @@ record ProxyBackends(Listers listers, NodeRoutes nodes, RandomGenerator random) 
 
     private Backend service(RequestInfo info, ProxyTarget target, JsonNode service)
             throws IOException {
-        ApiException refusal = noEndpoints(target.id());
-        for (Endpoint endpoint :
-                endpoints(info.namespace(), target.name(), target.portName(service))) {
-            JsonNode pod = owner(info.namespace(), endpoint.address).orElse(null);
+        ApiException refusal = noEndpoints(target.name());
+        for (Endpoint endpoint : endpoints(info.namespace(), service, target.portName(service))) {
+            JsonNode pod = owner(info.namespace(), endpoint).orElse(null);
             try {
                 if (pod != null) {
-                    return pod(
-                            info, target, pod, Trees.text(endpoint.address, "ip"), endpoint.port);
+                    return pod(info, target, pod, endpoint.ip, endpoint.port);
                 }
             } catch (ApiException e) {
                 // Another Pod may be on a real node.
@@ -103,34 +102,43 @@ record ProxyBackends(Listers listers, NodeRoutes nodes, RandomGenerator random) 
         throw refusal;
     }
 
-    /** The ready endpoints of a port, in random order. */
-    private List<Endpoint> endpoints(String namespace, String service, String portName) {
-        List<JsonNode> subsets =
-                Trees.items(listers.existing("endpoints", namespace, service), "subsets");
-        if (subsets.isEmpty()) {
-            throw noEndpoints(service);
-        }
+    /** The ready endpoints of a port, in random order, but the Service's first IP family first. */
+    private List<Endpoint> endpoints(String namespace, JsonNode service, String portName) {
         List<Endpoint> endpoints = new ArrayList<>();
-        for (JsonNode subset : subsets) {
-            for (JsonNode port : Trees.items(subset, "ports")) {
-                if (Trees.text(port, "name").equals(portName)) {
-                    int number = (int) Trees.number(port, 0, "port");
-                    Trees.items(subset, "addresses")
-                            .forEach(each -> endpoints.add(new Endpoint(each, number)));
-                }
+        for (ObjectNode slice : listers.list("discovery.k8s.io", "endpointslices", namespace)) {
+            if (Trees.text(slice, "metadata", "labels", "kubernetes.io/service-name")
+                    .equals(Trees.name(service))) {
+                addReady(slice, portName, endpoints);
             }
         }
         Collections.shuffle(endpoints, random);
+        boolean ipv6 = Trees.text(service.at("/spec/ipFamilies/0")).equals("IPv6");
+        endpoints.sort(Comparator.comparing(each -> each.ip.contains(":") != ipv6));
         return endpoints;
     }
 
+    private static void addReady(JsonNode slice, String portName, List<Endpoint> endpoints) {
+        for (JsonNode port : slice.path("ports")) {
+            if (!port.hasNonNull("port") || !Trees.text(port, "name").equals(portName)) {
+                continue;
+            }
+            for (JsonNode each : slice.path("endpoints")) {
+                if (each.path("conditions").path("ready").asBoolean(true)) {
+                    String ip = Trees.text(each.path("addresses").path(0));
+                    endpoints.add(
+                            new Endpoint(each.path("targetRef"), ip, port.path("port").asInt()));
+                }
+            }
+        }
+    }
+
     /** The Pod that an endpoint names, if it is in this namespace and really has the address. */
-    private Optional<ObjectNode> owner(String namespace, JsonNode address) {
-        if (!Trees.text(address, "targetRef", "namespace").equals(namespace)) {
+    private Optional<ObjectNode> owner(String namespace, Endpoint endpoint) {
+        if (!Trees.text(endpoint.target, "namespace").equals(namespace)) {
             return Optional.empty();
         }
-        String ip = Trees.text(address, "ip");
-        return listers.live("", "pods", namespace, Trees.text(address, "targetRef", "name"))
+        String ip = endpoint.ip;
+        return listers.live("", "pods", namespace, Trees.text(endpoint.target, "name"))
                 .filter(pod ->
                         Trees.items(pod, "status", "podIPs").stream()
                                 .anyMatch(each -> Trees.text(each, "ip").equals(ip)));

@@ -4,9 +4,11 @@ import io.jarnetes.base.Load;
 import io.jarnetes.etcd.access.client.Bytes;
 import io.jarnetes.etcd.access.client.Client;
 import io.jarnetes.etcd.access.client.ClientConfig;
+import io.jarnetes.etcd.access.client.ClientException;
 import io.jarnetes.etcd.access.client.ClientLog;
 import io.jarnetes.etcd.access.client.CurrentMember;
 import io.jarnetes.etcd.access.client.Methods;
+import io.jarnetes.etcd.access.reader.Leaderless;
 import io.jarnetes.etcd.access.rpc.Deadline;
 import io.jarnetes.etcd.ctl.command.ExitException;
 import io.jarnetes.etcd.ctl.etcdctl.session.Session;
@@ -15,9 +17,10 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 
 /** Chooses the endpoint for a snapshot. */
 final class BestMember {
@@ -36,30 +39,31 @@ final class BestMember {
         // Reports wrong flags and files.
         session.client().close();
         BestMember members = new BestMember(session);
-        try {
-            return CurrentMember.first(members.config.endpoints(), members::check, _ -> {}).get();
-        } catch (ExecutionException e) {
-            String best =
-                    members.revisions.entrySet().stream()
-                            .max(Map.Entry.comparingByValue())
-                            .orElseThrow(() ->
-                                    new ExitException(
-                                            ExitException.INTERRUPTED,
-                                            "no member answers: "
-                                                    + Bytes.of(
-                                                            String.valueOf(
-                                                                    Objects.requireNonNull(
-                                                                                    e.getCause())
-                                                                            .getMessage()))))
-                            .getKey();
-            String warning = "no quorum; the snapshot may lack the latest writes";
-            session.tool().err().println("Warning: " + warning);
-            session.tool().warnings().accept(warning);
-            return best;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new ExitException(ExitException.INTERRUPTED);
+        CompletableFuture<String> search =
+                CurrentMember.first(members.config.endpoints(), members::check, _ -> {});
+        Optional<String> alone = Leaderless.instead(search, members.config);
+        if (search.state() == Future.State.SUCCESS) {
+            return search.resultNow();
         }
+        String best = alone.orElseGet(() -> members.newest(search.exceptionNow()));
+        String warning = "no quorum; the snapshot may lack the latest writes";
+        session.tool().err().println("Warning: " + warning);
+        session.tool().warnings().accept(warning);
+        return best;
+    }
+
+    /** A member that refuses reads, as after the alarm CORRUPT, still gives a snapshot. */
+    private String newest(Throwable failure) {
+        String why =
+                failure instanceof ClientException e
+                        ? e.explanation()
+                        : String.valueOf(failure.getMessage());
+        return revisions.entrySet().stream()
+                .max(Map.Entry.comparingByValue())
+                .orElseThrow(() ->
+                        new ExitException(
+                                ExitException.INTERRUPTED, "no member answers: " + Bytes.of(why)))
+                .getKey();
     }
 
     private String check(String endpoint) {

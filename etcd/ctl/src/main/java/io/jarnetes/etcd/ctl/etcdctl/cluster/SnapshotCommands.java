@@ -43,17 +43,21 @@ public final class SnapshotCommands {
     private SnapshotCommands() {}
 
     public static Command group(Tool tool) {
-        // 3.6 has moved these commands to etcdutl.
+        Command group =
+                new Command("snapshot <subcommand>", "Manages etcd node snapshots")
+                        .groupDeclaredBy(command -> new Session(tool, command))
+                        .examples(tool.at37() ? EXAMPLES : "")
+                        .add(
+                                new Command(
+                                                "save <filename>",
+                                                "Stores an etcd node backend snapshot to a given file")
+                                        .declaredBy(command -> save(tool, command)));
+        // 3.6 has moved these commands to etcdutl. Tutorials still use them, but an exam doesn't.
         boolean hidden = !tool.at35();
-        return new Command("snapshot <subcommand>", "Manages etcd node snapshots")
-                .groupDeclaredBy(command -> new Session(tool, command))
-                .examples(tool.at37() ? EXAMPLES : "")
-                .add(
-                        new Command(
-                                        "save <filename>",
-                                        "Stores an etcd node backend snapshot to a given file")
-                                .declaredBy(command -> save(tool, command)))
-                .add(
+        if (hidden && Boolean.parseBoolean(tool.env().get("JARNETES_ETCDCTL_STRICT"))) {
+            return group;
+        }
+        return group.add(
                         new Command(
                                         "restore <filename> [options]",
                                         "Restores an etcd member snapshot to an etcd directory")
