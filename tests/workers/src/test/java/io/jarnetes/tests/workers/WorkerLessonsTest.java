@@ -86,7 +86,7 @@ class WorkerLessonsTest {
     /** Defines a function that asks the lab's console for a check. */
     private static final String HOLDS =
             """
-            : "${console_token:=$(console | grep -oP -m1 'token=\\K\\w+')}"
+            : "${console_token:=$(console 2> /dev/null | grep -oP -m1 'token=\\K\\w+')}"
             holds() {
               curl -s --noproxy '*' -H 'Host: 127.0.0.1' -H "Authorization: Bearer $console_token" \\
                 "%s:7380/api/lesson/check?id=%s&check=$1" | grep -q '"holds":true'

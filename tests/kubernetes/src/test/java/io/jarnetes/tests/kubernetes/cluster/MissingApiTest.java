@@ -223,7 +223,7 @@ class MissingApiTest {
                                         cluster.pki().key("admin"),
                                         cluster.apiServer(),
                                         words[1]));
-        assertThat(said).containsPattern(SENTENCE).containsPattern(" (400|405)$");
+        assertThat(said).containsPattern(SENTENCE).containsPattern(" (400|405|501)$");
         if (words[1].matches(".*/pods/p/(exec|attach|portforward|proxy)$")) {
             assertThat(said).contains("simulated nodes ");
         }

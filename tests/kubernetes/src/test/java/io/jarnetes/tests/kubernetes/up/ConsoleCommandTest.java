@@ -96,10 +96,8 @@ class ConsoleCommandTest {
             console.await("state", "\"compacted\":3");
             tools.ok(etcdctl + "--user=root:hunter2 put color blue");
             console.await("ripple", "\"revision\":4");
-            assertThat(
-                            console.await("registry/object?key=color", "blue")
-                                    .at("/commands/0")
-                                    .asString())
+            console.await("registry/object?key=color", "blue");
+            assertThat(console.command("key=color"))
                     .isEqualTo("jarnetes etcdctl --endpoints=" + url + " --user=root get color");
             tools.ok(etcdctl + "--user=root:hunter2 snapshot save " + file);
             kept = Files.readString(token);

@@ -17,8 +17,10 @@ import io.jarnetes.net.client.UrlClient;
 import io.jarnetes.net.client.WholeResponse;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Jar;
+import io.jarnetes.tests.support.JavaCommand;
 import io.jarnetes.tests.support.Tools;
 import io.jarnetes.tests.support.scenarios.LongTest;
+import io.jarnetes.text.Shell;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -147,6 +149,13 @@ class MemberFaultsTest {
         return "ETCDCTL_ENDPOINTS=" + field(member, "endpoint") + " etcdctl ";
     }
 
+    /** The etcdctl in the PATH of {@link Tools} is upstream's. */
+    private static String ourSnapshot(String file) {
+        return Shell.line(JavaCommand.ofJar(List.of()))
+                + " etcdctl snapshot save "
+                + home.resolve(file);
+    }
+
     private static long put(String member, String key) throws IOException {
         String json =
                 tools.until(
@@ -250,7 +259,7 @@ class MemberFaultsTest {
                     .contains("Warning: etcd has no leader, so this is what the member at")
                     .containsAnyOf("namespaces/default", "created");
         }
-        assertThat(tools.ok("etcdctl snapshot save " + home.resolve("alone.db") + " 2>&1"))
+        assertThat(tools.ok(ourSnapshot("alone.db")))
                 .contains("Warning: no quorum", "Snapshot saved");
         Eventually.until("a lost lease", () -> up.output().indexOf("restarted kube-", printed) > 0);
         mend();
@@ -269,11 +278,11 @@ class MemberFaultsTest {
     @Test
     void etcdctlSaysWhyItWaitsForAMemberThatWantsACertificate() throws IOException {
         String save =
-                "env -u ETCDCTL_CERT -u ETCDCTL_KEY -u %s %s snapshot save %s"
+                "env -u ETCDCTL_CERT -u ETCDCTL_KEY -u %s ETCDCTL_ENDPOINTS=%s %s"
                         .formatted(
                                 UpVariables.DEFAULTS,
-                                etcdctlAt(leader),
-                                home.resolve("refused.db"));
+                                field(leader, "endpoint"),
+                                ourSnapshot("refused.db"));
         assertThat(
                         tools.ok(
                                 "{ %s 2>&1 & echo $! > %2$s; } | grep -m1 Warning; kill $(cat %2$s)"

@@ -99,7 +99,7 @@ class RegistryCommandTest {
         assertThatThrownBy(() -> registry("get", "cm/colors"))
                 .hasMessageMatching(
                         "/registry/configmaps/default/colors was deleted at revision (\\d+); `jarnetes registry get /registry/configmaps/default/colors --rev \\d+` shows it as it was");
-        assertThat(registry("history", "cm/colors")).containsPattern("\\d+ +deleted\n$");
+        assertThat(registry("history", "cm/colors")).containsPattern("\\d+ +deleted +client \\(inferred\\)\n$");
     }
 
     @Test
@@ -165,7 +165,9 @@ class RegistryCommandTest {
     @Test
     void theConsoleFollowsADeploymentThroughItsAuthors() throws Exception {
         try (RunningConsole console = new RunningConsole("--data-dir=" + data)) {
-            tools.ok("kubectl create deployment ripple --image=nginx");
+            // In etcd's history, another test's last write by kubectl-create may look like the
+            // beginning of the same command.
+            tools.ok("kubectl create deployment ripple --image=nginx --field-manager=teacher");
             JsonNode start =
                     console.await("ripple/starts", "deployments/default/ripple").at("/writes/0");
             JsonNode ripple =
@@ -206,10 +208,7 @@ class RegistryCommandTest {
                             .path("text")
                             .asString();
             String[] command =
-                    masked.at("/commands/0")
-                            .asString()
-                            .replace("jarnetes registry ", "")
-                            .split(" ");
+                    console.command(key.substring(1)).replace("jarnetes registry ", "").split(" ");
             assertThat(Commands.run(new RegistryCommand(), command).output()).endsWith(text);
         }
     }

@@ -71,6 +71,11 @@ final class RunningConsole implements AutoCloseable {
         return JsonMapper.shared().readTree(answers.getFirst());
     }
 
+    /** The command at the bottom of the view that has this address. */
+    String command(String view) {
+        return await("registry/command?" + view, "jarnetes").required("command").asString();
+    }
+
     @Override
     public void close() {
         http.shutdownNow();
