@@ -99,7 +99,8 @@ class RegistryCommandTest {
         assertThatThrownBy(() -> registry("get", "cm/colors"))
                 .hasMessageMatching(
                         "/registry/configmaps/default/colors was deleted at revision (\\d+); `jarnetes registry get /registry/configmaps/default/colors --rev \\d+` shows it as it was");
-        assertThat(registry("history", "cm/colors")).containsPattern("\\d+ +deleted +client \\(inferred\\)\n$");
+        assertThat(registry("history", "cm/colors"))
+                .containsPattern("\\d+ +deleted +client \\(inferred\\)\n$");
     }
 
     @Test
