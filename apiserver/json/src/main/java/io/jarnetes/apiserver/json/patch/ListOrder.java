@@ -2,7 +2,6 @@ package io.jarnetes.apiserver.json.patch;
 
 import io.jarnetes.apiserver.json.patch.PatchException.Kind;
 import io.jarnetes.apiserver.json.tree.GoText;
-import io.jarnetes.kubemodel.Trees;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -17,26 +16,13 @@ import tools.jackson.databind.node.ObjectNode;
 final class ListOrder {
     private ListOrder() {}
 
-    /**
-     * The index of the item with the same merge key, or with the same value if {@code key} is null;
-     * -1 if there is none.
-     */
-    static int indexOf(ArrayNode list, JsonNode item, @Nullable String key) throws PatchException {
-        JsonNode wanted = key == null ? item : StrategicMergePatch.keyOf(item, key);
-        for (int i = 0; i < list.size(); i++) {
-            JsonNode there = key == null ? list.get(i) : list.get(i).get(key);
-            if (there != null && Trees.same(wanted, there)) {
-                return i;
-            }
-        }
-        return -1;
-    }
-
     static ArrayNode distinct(ArrayNode first, ArrayNode second) {
         ArrayNode all = JsonNodeFactory.instance.arrayNode();
+        Positions seen = new Positions(all, null);
         for (ArrayNode list : List.of(first, second)) {
             for (JsonNode item : list) {
-                if (!StrategicMergePatch.contains(all, item)) {
+                if (!seen.has(item)) {
+                    seen.add(item, all.size());
                     all.add(item);
                 }
             }
@@ -51,20 +37,22 @@ final class ListOrder {
     static ArrayNode arrange(
             ArrayNode merged, ArrayNode patchOrder, ArrayNode serverOrder, @Nullable String key)
             throws PatchException {
+        Positions inPatch = new Positions(patchOrder, key);
+        Positions onServer = new Positions(serverOrder, key);
         List<JsonNode> named = new ArrayList<>();
         List<JsonNode> others = new ArrayList<>();
         for (JsonNode item : merged) {
-            (indexOf(patchOrder, item, key) >= 0 ? named : others).add(item);
+            (inPatch.of(item) >= 0 ? named : others).add(item);
         }
-        sort(named, patchOrder, key);
-        sort(others, serverOrder, key);
+        sort(named, inPatch);
+        sort(others, onServer);
         ArrayNode all = JsonNodeFactory.instance.arrayNode();
         int next = 0;
         for (JsonNode item : named) {
-            int at = indexOf(serverOrder, item, key);
+            int at = onServer.of(item);
             // First come the others that the server's order has before this item.
             while (next < others.size() && at >= 0) {
-                int other = indexOf(serverOrder, others.get(next), key);
+                int other = onServer.of(others.get(next));
                 if (other < 0 || other >= at) {
                     break;
                 }
@@ -76,11 +64,10 @@ final class ListOrder {
         return all;
     }
 
-    private static void sort(List<JsonNode> items, ArrayNode order, @Nullable String key)
-            throws PatchException {
+    private static void sort(List<JsonNode> items, Positions order) throws PatchException {
         List<Placed> placed = new ArrayList<>();
         for (JsonNode item : items) {
-            placed.add(new Placed(item, indexOf(order, item, key)));
+            placed.add(new Placed(item, order.of(item)));
         }
         placed.sort(Comparator.comparingInt(Placed::place));
         items.clear();
@@ -95,15 +82,14 @@ final class ListOrder {
         if (patch.isEmpty() || order.isEmpty()) {
             return;
         }
+        Positions positions = new Positions(order, key);
         int next = 0;
         for (JsonNode item : patch) {
             if (item.has(StrategicMergePatch.DIRECTIVE)) {
                 continue;
             }
-            while (next < order.size() && indexOf(order, item, key) != next) {
-                next++;
-            }
-            if (next == order.size()) {
+            int at = next < order.size() ? positions.of(item) : -1;
+            if (at < next) {
                 throw new PatchException(
                         Kind.INTERNAL,
                         "The order in patch list:\n"
@@ -112,7 +98,7 @@ final class ListOrder {
                                 + GoText.of(order)
                                 + "\n");
             }
-            next++;
+            next = at + 1;
         }
     }
 

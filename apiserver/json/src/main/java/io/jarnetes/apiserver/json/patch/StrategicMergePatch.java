@@ -7,7 +7,6 @@ import io.jarnetes.apiserver.schema.FieldSchema.Shape;
 import io.jarnetes.apiserver.schema.ScalarType;
 import io.jarnetes.apiserver.schema.Schema;
 import io.jarnetes.apiserver.schema.TypeSchema;
-import io.jarnetes.kubemodel.Trees;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -145,10 +144,7 @@ public final class StrategicMergePatch {
         }
         boolean structs = (original.isEmpty() ? patch : original).get(0).isObject();
         if (!structs && deletion) {
-            ArrayNode kept = NODES.arrayNode();
-            original.forEach(
-                    item -> kept.addAll(contains(patch, item) ? List.of() : List.of(item)));
-            return kept;
+            return original.deepCopy().removeIf(new Positions(patch, null)::has);
         }
         String key = meta == null ? null : meta.patchMergeKey();
         ArrayNode merged;
@@ -168,10 +164,6 @@ public final class StrategicMergePatch {
         return ListOrder.arrange(merged, order, original, structs ? key : null);
     }
 
-    static boolean contains(ArrayNode list, JsonNode item) {
-        return list.valueStream().anyMatch(there -> Trees.same(there, item));
-    }
-
     /**
      * Applies the {@code $patch} directives of list items.
      *
@@ -181,6 +173,7 @@ public final class StrategicMergePatch {
     private static ArrayNode directives(
             ArrayNode original, ArrayNode patch, String key, ArrayNode rest) throws PatchException {
         boolean replace = false;
+        ArrayNode deleted = NODES.arrayNode();
         for (JsonNode item : patch) {
             JsonNode directive = item.get(DIRECTIVE);
             if (directive == null) {
@@ -188,10 +181,7 @@ public final class StrategicMergePatch {
                 continue;
             }
             switch (directive.asString("")) {
-                case "delete" -> {
-                    JsonNode value = keyOf(item, key);
-                    original.removeIf(there -> there.has(key) && Trees.same(value, there.get(key)));
-                }
+                case "delete" -> deleted.addObject().set(key, keyOf(item, key));
                 case "replace" -> replace = true;
                 case "merge" ->
                         throw new PatchException(
@@ -200,7 +190,7 @@ public final class StrategicMergePatch {
                 default -> throw unknownDirective(directive, (ObjectNode) item);
             }
         }
-        return replace ? NODES.arrayNode() : original;
+        return replace ? NODES.arrayNode() : original.removeIf(new Positions(deleted, key)::has);
     }
 
     static JsonNode keyOf(JsonNode item, String key) throws PatchException {
@@ -216,11 +206,13 @@ public final class StrategicMergePatch {
     private ArrayNode mergeByKey(
             @Nullable TypeSchema type, ArrayNode original, ArrayNode patch, String key)
             throws PatchException {
+        Positions positions = new Positions(original, key);
         for (JsonNode item : patch) {
-            int at = ListOrder.indexOf(original, item, key);
+            int at = positions.of(item);
             if (at >= 0 && item instanceof ObjectNode object) {
                 original.set(at, mergeMap(type, (ObjectNode) original.get(at), object));
             } else {
+                positions.add(item, original.size());
                 original.add(item);
             }
         }

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 class StrategicMergePatchTest {
@@ -58,5 +60,31 @@ class StrategicMergePatchTest {
         assertThatThrownBy(() -> apply(POD_SPEC, "{}", "[]")).hasMessage("invalid JSON document");
         assertThatThrownBy(() -> apply(POD_SPEC, "{}", "{$retainKeys: a}"))
                 .hasMessage("invalid patch format of retainKeys");
+    }
+
+    /** Searching the list for each item would take many billions of comparisons. */
+    @Test
+    void aVeryLongListIsMergedAndReordered() throws PatchException {
+        int count = 100_000;
+        ObjectNode original = JsonNodeFactory.instance.objectNode();
+        ObjectNode patch = original.objectNode();
+        ArrayNode expected = original.arrayNode();
+        for (int i = 0; i < count; i++) {
+            original.withArrayProperty("env").addObject().put("name", "v" + i).put("value", "old");
+            ObjectNode item = patch.withArrayProperty("env").addObject();
+            item.put("name", "v" + (count - i));
+            if (i % 2 == 1) {
+                item.put("$patch", "delete");
+            } else {
+                patch.withArrayProperty("$setElementOrder/env").add(item.deepCopy());
+                expected.add(item.put("value", "new").deepCopy());
+            }
+        }
+        patch.withArrayProperty("$setElementOrder/env").addObject().put("name", "v0");
+        expected.addObject().put("name", "v0").put("value", "old");
+        ObjectNode merged =
+                new StrategicMergePatch(schema)
+                        .apply(schema.require("io.k8s.api.core.v1.Container"), original, patch);
+        assertThat(merged.get("env").equals(expected)).isTrue();
     }
 }
