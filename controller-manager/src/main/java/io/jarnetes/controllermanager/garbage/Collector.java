@@ -1,7 +1,7 @@
 package io.jarnetes.controllermanager.garbage;
 
 import io.jarnetes.base.log.Log;
-import io.jarnetes.controllermanager.framework.Attempts;
+import io.jarnetes.controllermanager.framework.SlowStart;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.Resource;
@@ -231,21 +231,32 @@ final class Collector {
         if (node == null) {
             return;
         }
-        Attempts attempts = new Attempts();
-        for (Graph.Node dependent : graph.dependents(uid)) {
-            attempts.run(() ->
-                    live(
-                                    dependent.apiVersion(),
-                                    dependent.kind(),
-                                    dependent.namespace(),
-                                    dependent.name())
-                            .filter(live -> live.uid().equals(dependent.uid()))
-                            .ifPresent(live -> removeOwners(live, Set.of(uid))));
-        }
-        attempts.finish();
+        SlowStart.all(
+                graph.dependents(uid).stream()
+                        .<Runnable>map(dependent -> () -> release(dependent, uid))
+                        .toList());
         live(node.apiVersion(), node.kind(), node.namespace(), node.name())
                 .filter(live -> live.uid().equals(uid))
                 .ifPresent(live -> removeFinalizer(live, Graph.ORPHAN));
+    }
+
+    /** A strategic patch needs no read, because it merges the references by their UIDs. */
+    private void release(Graph.Node dependent, String owner) {
+        Resource resource = resource(dependent.apiVersion(), dependent.kind());
+        List<ObjectNode> references = List.of(Json.of("$patch", "delete", "uid", owner));
+        try {
+            client.patch(
+                    resource.path(dependent.namespace(), dependent.name()),
+                    ApiClient.Patch.STRATEGIC,
+                    Json.of(
+                            "metadata",
+                            Json.of("ownerReferences", references, "uid", dependent.uid())));
+        } catch (ApiException e) {
+            // Custom resources take no such patch, and the name may belong to a newer object.
+            live(dependent.apiVersion(), dependent.kind(), dependent.namespace(), dependent.name())
+                    .filter(live -> live.uid().equals(dependent.uid()))
+                    .ifPresent(live -> removeOwners(live, Set.of(owner)));
+        }
     }
 
     private void delete(KubeObject live, String policy) {

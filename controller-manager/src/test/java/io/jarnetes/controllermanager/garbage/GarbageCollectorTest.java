@@ -3,6 +3,7 @@ package io.jarnetes.controllermanager.garbage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.controllermanager.framework.World;
+import io.jarnetes.kubeclient.ApiException;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.kubemodel.KubeObject;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -181,6 +183,24 @@ class GarbageCollectorTest {
         assertThat(world.get(Resource.CONFIG_MAPS, "child").owners())
                 .extracting(owner -> owner.name())
                 .containsExactly("other");
+    }
+
+    @Test
+    void aDependentThatTakesNoStrategicPatchIsOrphanedToo() {
+        thing("owner", false);
+        thing("child", false, "owner");
+        start();
+        AtomicBoolean first = new AtomicBoolean(true);
+        ApiException unsupported = ApiException.of(415, Json.of("reason", "UnsupportedMediaType"));
+        world.server()
+                .refuse(ask ->
+                        ask.toString().equals("PATCH configmaps ns/child") && first.getAndSet(false)
+                                ? unsupported
+                                : null);
+        world.delete(Resource.CONFIG_MAPS, "owner", "Orphan");
+        world.settle();
+        assertThat(first).isFalse();
+        assertThat(owned()).isEqualTo(Map.of("child", Set.of()));
     }
 
     @Test
