@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -30,6 +31,9 @@ final class GeneratedSchema implements Schema {
     private final Set<GroupVersion> versions = new LinkedHashSet<>();
     private final Map<String, TypeSchema> types = new ConcurrentHashMap<>();
     private final Map<GroupVersionKind, Optional<TypeSchema>> kinds = new ConcurrentHashMap<>();
+
+    /** They are large and rarely needed, so they stay only while somebody holds them. */
+    private WeakReference<@Nullable Descriptions> descriptions = new WeakReference<>(null);
 
     private GeneratedSchema(List<String> lines) {
         this.lines = lines;
@@ -165,7 +169,16 @@ final class GeneratedSchema implements Schema {
     }
 
     @Override
-    public Descriptions descriptions() {
+    public synchronized Descriptions descriptions() {
+        Descriptions known = descriptions.get();
+        if (known == null) {
+            known = readDescriptions();
+            descriptions = new WeakReference<>(known);
+        }
+        return known;
+    }
+
+    private Descriptions readDescriptions() {
         try (InputStream in = new GZIPInputStream(resource(SchemaFormat.TEXTS))) {
             return new Texts(lines(in));
         } catch (IOException e) {

@@ -29,6 +29,6 @@ public interface Schema {
     /** Every definition name, in alphabetical order. */
     Collection<String> names();
 
-    /** What upstream says about a type and its fields; read from disk at each call. */
+    /** What upstream says about a type and its fields; read from disk unless somebody holds it. */
     Descriptions descriptions();
 }

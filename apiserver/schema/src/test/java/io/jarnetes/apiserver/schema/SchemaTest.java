@@ -134,4 +134,10 @@ class SchemaTest {
         assertThat(texts.of(schema.require("io.k8s.api.certificates.v1.ClusterTrustBundle")))
                 .startsWith("ClusterTrustBundle ");
     }
+
+    @Test
+    void descriptionsAreSharedWhileSomebodyHoldsThem() {
+        Descriptions held = schema.descriptions();
+        assertThat(schema.descriptions()).isSameAs(held);
+    }
 }

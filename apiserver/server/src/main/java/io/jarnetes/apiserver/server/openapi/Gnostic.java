@@ -17,8 +17,11 @@ import tools.jackson.databind.JsonNode;
  * are those of its OpenAPIv2.proto.
  */
 final class Gnostic {
+    /** Each of the many small messages has a buffer. */
+    private static final int BUFFER_BYTES = 64;
+
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    private final CodedOutputStream out = CodedOutputStream.newInstance(bytes);
+    private final CodedOutputStream out = CodedOutputStream.newInstance(bytes, BUFFER_BYTES);
 
     private Gnostic() {}
 

@@ -1,10 +1,12 @@
 package io.jarnetes.apiserver.server.openapi;
 
+import com.google.common.base.Suppliers;
 import io.jarnetes.apiserver.schema.ApiGroup;
 import io.jarnetes.apiserver.schema.GroupVersion;
 import io.jarnetes.apiserver.schema.ResourceDefinition;
 import io.jarnetes.apiserver.schema.ResourceTable;
 import io.jarnetes.apiserver.schema.Schema;
+import io.jarnetes.apiserver.server.discovery.ETag;
 import io.jarnetes.apiserver.server.openapi.Parameters.Parameter;
 import io.jarnetes.kubemodel.GoJson;
 import io.jarnetes.kubemodel.Trees;
@@ -15,8 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -58,8 +60,17 @@ public final class OpenApiV2 {
     private final CustomSchemas schema;
     private final ResourceTable table;
     private final String version;
-    private volatile byte @Nullable [] json;
-    private volatile byte @Nullable [] protobuf;
+    private final Supplier<Encoded> json =
+            Suppliers.memoize(() -> new Encoded(GoJson.line(document())));
+    private final Supplier<Encoded> protobuf =
+            Suppliers.memoize(() -> new Encoded(Gnostic.document(document())));
+
+    /** The document's bytes, and their {@link ETag}. */
+    public record Encoded(byte[] bytes, String tag) {
+        private Encoded(byte[] bytes) {
+            this(bytes, ETag.of(bytes));
+        }
+    }
 
     /**
      * @param version the value of {@code info.version}, such as {@code 1.36}
@@ -84,23 +95,13 @@ public final class OpenApiV2 {
     }
 
     /** {@code /openapi/v2} as compact JSON. */
-    public byte[] json() {
-        byte[] made = json;
-        if (made == null) {
-            made = GoJson.line(document());
-            json = made;
-        }
-        return made;
+    public Encoded json() {
+        return json.get();
     }
 
     /** {@code /openapi/v2} in gnostic's protobuf. */
-    public byte[] protobuf() {
-        byte[] made = protobuf;
-        if (made == null) {
-            made = Gnostic.document(document());
-            protobuf = made;
-        }
-        return made;
+    public Encoded protobuf() {
+        return protobuf.get();
     }
 
     ObjectNode document() {

@@ -2,6 +2,7 @@ package io.jarnetes.apiserver.server.openapi;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.base.Suppliers;
 import io.jarnetes.apiserver.schema.ApiGroup;
 import io.jarnetes.apiserver.schema.GroupVersion;
 import io.jarnetes.apiserver.schema.ResourceDefinition;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -33,6 +35,8 @@ public final class OpenApiV3 {
     private final String version;
     private final Map<String, byte[]> documents;
     private final Map<String, byte[]> custom = new ConcurrentHashMap<>();
+    private final Supplier<Map<String, Optional<GroupVersion>>> names =
+            Suppliers.memoize(this::names);
     private volatile byte @Nullable [] index;
 
     /**
@@ -75,7 +79,7 @@ public final class OpenApiV3 {
     private ObjectNode addresses() {
         ObjectNode node = NODES.objectNode();
         ObjectNode paths = node.putObject("paths");
-        for (String path : names().keySet()) {
+        for (String path : names.get().keySet()) {
             String address = "/openapi/v3/" + path + "?hash=" + hash(path);
             paths.putObject(path).put("serverRelativeURL", address);
         }
@@ -116,7 +120,7 @@ public final class OpenApiV3 {
      */
     public String hash(String path) {
         StringBuilder basis = new StringBuilder(version).append('\n').append(path).append('\n');
-        Optional<GroupVersion> found = names().getOrDefault(path, Optional.empty());
+        Optional<GroupVersion> found = names.get().getOrDefault(path, Optional.empty());
         found.ifPresent(v -> {
             table.in(v).forEach(d -> basis.append(d).append('\n'));
             basis.append(schema.fingerprint(v));
@@ -131,7 +135,7 @@ public final class OpenApiV3 {
      * @return empty if there is no document of that name
      */
     public Optional<byte[]> document(String path) {
-        Optional<GroupVersion> found = names().get(path);
+        Optional<GroupVersion> found = names.get().get(path);
         if (found == null) {
             return Optional.empty();
         }

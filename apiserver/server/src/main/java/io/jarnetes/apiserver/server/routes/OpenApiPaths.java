@@ -1,12 +1,12 @@
 package io.jarnetes.apiserver.server.routes;
 
-import io.jarnetes.apiserver.server.discovery.ETag;
 import io.jarnetes.apiserver.server.discovery.OtherServers;
 import io.jarnetes.apiserver.server.endpoints.request.ApiRequest;
 import io.jarnetes.apiserver.server.endpoints.request.ApiResponse;
 import io.jarnetes.apiserver.server.http.answers.Answers;
 import io.jarnetes.apiserver.server.http.answers.PathMux;
 import io.jarnetes.apiserver.server.openapi.OpenApiDocuments;
+import io.jarnetes.apiserver.server.openapi.OpenApiV2;
 import io.jarnetes.kubemodel.Trees;
 import jakarta.inject.Inject;
 import java.nio.charset.StandardCharsets;
@@ -61,9 +61,9 @@ final class OpenApiPaths {
             notAcceptable(response);
             return;
         }
-        byte[] document =
+        OpenApiV2.Encoded document =
                 protobuf ? documents.openApiV2().protobuf() : documents.openApiV2().json();
-        String tag = '"' + ETag.of(document) + '"';
+        String tag = '"' + document.tag() + '"';
         List<Map.Entry<String, String>> headers =
                 List.of(Map.entry("ETag", tag), Map.entry("Vary", "Accept"));
         if (tag.equals(request.headers().first("If-None-Match"))) {
@@ -72,7 +72,7 @@ final class OpenApiPaths {
             return;
         }
         String type = protobuf ? PROTOBUF_ANSWER : "application/json";
-        Answers.bytes(response, 200, type, document, headers);
+        Answers.bytes(response, 200, type, document.bytes(), headers);
     }
 
     /** Whether the Accept header allows JSON. */

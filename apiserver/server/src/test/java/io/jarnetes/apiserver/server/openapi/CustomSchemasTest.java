@@ -72,7 +72,7 @@ class CustomSchemasTest {
     @Test
     void openApiV2HasPathsAndReducedTypes() {
         OpenApiV2 builtIn = new OpenApiV2(Schema.builtIn(), ResourceTable.builtIn(), "1.36");
-        JsonNode document = read(builtIn.with(schemas, table).json());
+        JsonNode document = read(builtIn.with(schemas, table).json().bytes());
         JsonNode widget = document.path("definitions").path("test.kd.v1.Widget");
         assertThat(widget.at("/properties/spec/properties").toString())
                 .isEqualTo(

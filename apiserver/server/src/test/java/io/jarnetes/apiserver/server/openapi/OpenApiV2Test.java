@@ -19,7 +19,7 @@ class OpenApiV2Test {
 
     @Test
     void describesEverything() {
-        JsonNode document = JsonMapper.shared().readTree(openApi.json());
+        JsonNode document = JsonMapper.shared().readTree(openApi.json().bytes());
         assertThat(document.path("swagger").asString()).isEqualTo("2.0");
         assertThat(document.path("definitions").size()).isEqualTo(624);
         assertThat(document.path("paths").size()).isEqualTo(432);
@@ -54,7 +54,7 @@ class OpenApiV2Test {
     /** The numbers are openapi.v2.Document's: swagger 1, info 2, paths 8, definitions 9. */
     @Test
     void writesGnostic() throws InvalidProtocolBufferException {
-        UnknownFieldSet document = UnknownFieldSet.parseFrom(openApi.protobuf());
+        UnknownFieldSet document = UnknownFieldSet.parseFrom(openApi.protobuf().bytes());
         assertThat(first(document, 1)).isEqualTo(ByteString.copyFromUtf8("2.0"));
         UnknownFieldSet paths = UnknownFieldSet.parseFrom(first(document, 8));
         assertThat(paths.getField(2).getLengthDelimitedList()).hasSize(432);
