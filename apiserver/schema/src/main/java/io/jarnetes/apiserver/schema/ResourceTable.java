@@ -19,6 +19,7 @@ public final class ResourceTable {
     private static final ResourceTableReader.Contents FILE = ResourceTableReader.builtIn();
     private static final ResourceTable KNOWN =
             new ResourceTable(FILE.groups(), FILE.definitions(), EffectiveVersion.DEFAULT);
+    private static final ResourceTable SERVED = KNOWN.select(ResourceDefinition::served);
 
     private final List<ApiGroup> groups;
     private final List<ResourceDefinition> all;
@@ -55,7 +56,7 @@ public final class ResourceTable {
 
     /** The built-in resources that are served without {@code --runtime-config}. */
     public static ResourceTable builtIn() {
-        return KNOWN.select(ResourceDefinition::served);
+        return SERVED;
     }
 
     /** The release of Kubernetes whose API this table describes. */

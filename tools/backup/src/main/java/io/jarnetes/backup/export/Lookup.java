@@ -2,6 +2,7 @@ package io.jarnetes.backup.export;
 
 import io.jarnetes.apiserver.server.storage.codec.StoredValues.Content;
 import io.jarnetes.backup.InspectException;
+import io.jarnetes.backup.registry.ReadAhead;
 import io.jarnetes.backup.registry.Registry;
 import io.jarnetes.backup.salvage.Provenance;
 import io.jarnetes.backup.salvage.SalvagedStore;
@@ -25,6 +26,8 @@ final class Lookup {
     private static final String OPENSHIFT = "/openshift.io/";
 
     private final Registry registry;
+    private final ReadAhead pairs;
+    private final Decoded decoded;
 
     /** The history that was read last, because callers walk through it write by write. */
     private final List<Pair> history = new ArrayList<>();
@@ -33,6 +36,8 @@ final class Lookup {
 
     Lookup(Registry registry) {
         this.registry = registry;
+        pairs = ReadAhead.of(registry.store());
+        decoded = new Decoded(registry);
     }
 
     Registry registry() {
@@ -85,11 +90,11 @@ final class Lookup {
         if (write != null) {
             return history(item).get(write);
         }
-        return item.revision() == 0 ? null : registry.store().get(item.key(), item.revision());
+        return item.revision() == 0 ? null : pairs.get(item.key(), item.revision());
     }
 
     boolean exists(String key) {
-        return registry.store().get(key, registry.newest()) != null;
+        return pairs.get(key, registry.newest()) != null;
     }
 
     /** The key now, or just before its deletion; at revision 0 if the store doesn't know it. */
@@ -235,7 +240,7 @@ final class Lookup {
      * @throws InspectException unless the value is a readable object
      */
     Content content(Pair pair) {
-        Content content = registry.portable(pair, Manifest::removeReports);
+        Content content = decoded.of(pair);
         ObjectNode object = content.object();
         if (object == null || Ref.text(object, "/kind").isEmpty()) {
             throw new InspectException(

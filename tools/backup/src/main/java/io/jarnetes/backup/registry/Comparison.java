@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
@@ -36,6 +37,8 @@ public final class Comparison {
     private final TreeCodec codec = TreeCodec.of(Schema.builtIn());
     private final Side from;
     private final Side to;
+    private final ReadAhead earlier;
+    private final ReadAhead later;
     private final Predicate<String> wanted;
     private final boolean withNoise;
 
@@ -49,10 +52,6 @@ public final class Comparison {
     public record Side(Registry registry, long revision) {
         public StoreReader store() {
             return registry.store();
-        }
-
-        @Nullable Pair get(String key) {
-            return store().get(key, revision);
         }
     }
 
@@ -78,12 +77,15 @@ public final class Comparison {
     public Comparison(Side from, Side to, Predicate<String> wanted, boolean withNoise) {
         this.from = from;
         this.to = to;
+        earlier = ReadAhead.of(from.store());
+        later = ReadAhead.of(to.store());
         this.wanted = wanted;
         this.withNoise = withNoise;
     }
 
     public Result run(Steps steps) {
-        Set<String> suspects = new HashSet<>();
+        // In order, so that they can be read ahead.
+        Set<String> suspects = new TreeSet<>();
         steps.begin("Reading the history");
         long start = Math.max(from.revision(), to.registry().oldest());
         to.store()
@@ -106,7 +108,7 @@ public final class Comparison {
         for (String key : suspects) {
             steps.reached(done++, suspects.size());
             if (wanted.test(key)) {
-                compare(key, to.get(key));
+                compare(key, later.get(key, to.revision()));
             }
         }
         changes.sort(Comparator.comparingLong(Change::revision).thenComparing(Change::key));
@@ -141,7 +143,7 @@ public final class Comparison {
     }
 
     private void compare(String key, @Nullable Pair after) {
-        Pair before = from.get(key);
+        Pair before = earlier.get(key, from.revision());
         if (before != null
                 && after != null
                 && !deletions.containsKey(key)
@@ -307,12 +309,12 @@ public final class Comparison {
     private @Nullable Marks marks(String key, long revision) {
         Marks before =
                 from.store() instanceof SalvagedStore
-                        ? Marks.of(from.store(), from.get(key))
+                        ? Marks.of(from.store(), earlier.get(key, from.revision()))
                         : null;
         if (revision == 0 || !(to.store() instanceof SalvagedStore)) {
             return before;
         }
-        Pair after = to.get(key);
+        Pair after = later.get(key, to.revision());
         if (after == null) {
             before = Marks.of(to.store(), to.store().get(key, revision - 1));
         }
