@@ -1,6 +1,7 @@
 package io.jarnetes.kubeclient.informers;
 
 import io.jarnetes.kubemodel.Json;
+import io.jarnetes.kubemodel.JsonCut;
 import io.jarnetes.kubemodel.Trees;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -23,6 +24,13 @@ final class WatchLines implements AutoCloseable {
 
     /** The API server passes on whatever an aggregated API sends. */
     private static final long MAX_TREE_BYTES = Runtime.getRuntime().maxMemory() / 4;
+
+    /**
+     * Nobody reads them. Their names are new in each Pod, so even skipping them would make Jackson
+     * copy its table of names for each event.
+     */
+    private static final JsonCut MANAGED_FIELDS =
+            new JsonCut("object", "metadata", "managedFields");
 
     private final InputStream in;
     private final Consumer<String> onUnreadable;
@@ -83,7 +91,7 @@ final class WatchLines implements AutoCloseable {
             onUnreadable.accept("it is longer than " + MAX_LINE_BYTES + " bytes");
             return null;
         }
-        ObjectNode event = event(line.toByteArray());
+        ObjectNode event = event(MANAGED_FIELDS.apply(line.toByteArray()));
         if (event == null) {
             onUnreadable.accept("it is not a JSON object, or is too large or nested too deeply");
         }

@@ -100,7 +100,8 @@ public final class StoredObject {
 
     /** The value at a path such as {@code spec.nodeName}; much cheaper than {@link #tree}. */
     public JsonNode at(String path) {
-        return StoredJson.at(json, path);
+        // Skipping the names in managedFields would add them to Jackson's table of names.
+        return StoredJson.at(path.startsWith("metadata") ? json : MANAGED_FIELDS.apply(json), path);
     }
 
     /** A part of {@link #json}. */
