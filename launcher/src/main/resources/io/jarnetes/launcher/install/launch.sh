@@ -63,6 +63,20 @@ use_cache() {
   } 2> /dev/null
 }
 
+# moves_much_data WORDS...: whether etcdctl or etcdutl may hash or decrypt a whole database.
+moves_much_data() {
+  case "$* " in
+    etcd[cu]tl*" snapshot save "* | etcd[cu]tl*" snapshot restore "* | etcdctl*" make-mirror "*) return ;;
+    etcdctl*" get "*--prefix* | etcdctl*" get "*--from-key*) ;;
+    *) return 1 ;;
+  esac
+  case "$* ${ETCDCTL_ENDPOINTS-} ${ETCDCTL_CACERT:+https:}" in
+    *--keys-only*) return 1 ;;
+    *https:* | *--cacert*) ;;
+    *) return 1 ;;
+  esac
+}
+
 # flags_for WORDS...: sets jvm_flags and jvm_cache for a command line. Both may be empty.
 flags_for() {
   local rule list
@@ -76,6 +90,7 @@ flags_for() {
   list=${rule#*=}
   if [ "$jvm_feature" = "$jvm_version" ]; then
     eval "jvm_flags=\$jvm_$list"
+    ! moves_much_data "$@" || jvm_flags="$jvm_flags $jvm_with_c2"
   else
     use_tried "$list" || return 0
   fi

@@ -109,6 +109,26 @@ class LaunchersTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "registry du, 4",
+        "snapshot save, 4",
+        "etcdctl --endpoints=a snapshot save x, 4",
+        "etcdutl snapshot restore x, 4",
+        "etcdctl make-mirror b, 4",
+        "etcdctl --cacert=ca get / --prefix, 4",
+        "etcdctl --cacert=ca get / --prefix --keys-only, 1",
+        "etcdctl --cacert=ca get color, 1",
+        "etcdctl get / --prefix, 1",
+        "etcdutl snapshot status x, 1",
+        "status, 1"
+    })
+    void onlyCommandsThatMoveMuchDataGetC2(String words, int level) {
+        assertThat(arguments("ETCDCTL_ENDPOINTS= ETCDCTL_CACERT=", words))
+                .filteredOn(flag -> flag.startsWith("-XX:TieredStopAtLevel="))
+                .endsWith("-XX:TieredStopAtLevel=" + level);
+    }
+
+    @ParameterizedTest
     @ValueSource(
             strings = {
                 "JAVA_VERSION=\"26\"\n",
