@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Keeps decoded values, because an export looks at each object several times. */
 final class Decoded {
     /** Of stored bytes. Their trees take about ten times as much. */
-    private static final long MAX_BYTES = 4 << 20;
+    private static final long MAX_BYTES = Math.min(4 << 20, Runtime.getRuntime().maxMemory() / 128);
 
     /** Salvaged writes can share a revision, so only the bytes identify a value. */
     private record Stored(String key, ByteBuffer value) {}

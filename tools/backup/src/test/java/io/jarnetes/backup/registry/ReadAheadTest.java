@@ -2,14 +2,16 @@ package io.jarnetes.backup.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.etcd.access.client.ValuePages;
 import io.jarnetes.etcd.access.reader.Pair;
 import io.jarnetes.etcd.access.reader.ReadException;
 import io.jarnetes.etcd.access.reader.StoreReader;
 import java.lang.reflect.Proxy;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class ReadAheadTest {
@@ -19,40 +21,36 @@ class ReadAheadTest {
     private int requests;
     private boolean onlySingleKeys;
 
-    @SuppressWarnings("unchecked") // the last parameter of StoreReader.values
+    private long bytes;
+
     private final StoreReader store =
             (StoreReader)
                     Proxy.newProxyInstance(
                             getClass().getClassLoader(),
                             new Class<?>[] {StoreReader.class},
-                            (_, method, args) -> {
-                                requests++;
-                                if (method.getName().equals("get")) {
-                                    Pair pair = stored.get((String) args[0]);
-                                    return pair != null && pair.revision() <= (long) args[1]
-                                            ? pair
-                                            : null;
-                                }
-                                values(
-                                        (String) args[0],
-                                        (String) args[1],
-                                        (long) args[2],
-                                        (Predicate<Pair>) args[3]);
-                                return null;
-                            });
+                            (_, _, args) -> get((String) args[0], (long) args[1]));
 
-    private final ReadAhead reader = new ReadAhead(store, true);
+    private final ReadAhead reader = new ReadAhead(store, this::page);
 
-    private void values(String prefix, String from, long revision, Predicate<Pair> taker) {
+    private @Nullable Pair get(String key, long revision) {
+        requests++;
+        Pair pair = stored.get(key);
+        return pair != null && pair.revision() <= revision ? pair : null;
+    }
+
+    private List<Pair> page(String prefix, String from, long revision, int limit) {
         if (onlySingleKeys) {
             throw new ReadException("etcdserver: permission denied");
         }
-        for (Pair pair : stored.tailMap(from).values()) {
-            if (!pair.key().startsWith(prefix)
-                    || (pair.revision() <= revision && !taker.test(pair))) {
-                return;
-            }
-        }
+        List<Pair> page =
+                stored.tailMap(from).values().stream()
+                        .filter(pair ->
+                                pair.key().startsWith(prefix) && pair.revision() <= revision)
+                        .limit(limit)
+                        .toList();
+        requests++;
+        bytes += page.stream().mapToLong(Pair::valueBytes).sum();
+        return page;
     }
 
     private void put(String key, byte[] value, long revision) {
@@ -60,7 +58,7 @@ class ReadAheadTest {
     }
 
     @Test
-    void aFolderThatIsReadInOrderTakesTwoRequestsHoweverOften() {
+    void aFolderThatIsReadInOrderTakesFewRequestsHoweverOften() {
         for (int i = 1000; i < 3000; i += 2) {
             put("/roles/shop/" + i, new byte[100], 1);
         }
@@ -70,10 +68,23 @@ class ReadAheadTest {
                 assertThat(reader.get(key, 5)).isSameAs(stored.get(key));
             }
         }
-        assertThat(requests).isEqualTo(2);
+        // In a small heap, pages are shorter.
+        assertThat(requests).isLessThan(6 + 1000 / ValuePages.size(200));
     }
 
-    /** The values are large, so that runs end early, and the memory's bound is reached. */
+    @Test
+    void largeValuesAreReadOnceAndHardlyAhead() {
+        byte[] release = new byte[500_000];
+        for (int i = 100; i < 300; i++) {
+            put("/secrets/shop/" + i, release, 1);
+        }
+        for (int i = 100; i < 200; i++) {
+            assertThat(reader.get("/secrets/shop/" + i, 1)).isNotNull();
+        }
+        assertThat(bytes).isLessThanOrEqualTo(102L * release.length);
+    }
+
+    /** The values are large, so that pages are short, and the memory's bound is reached. */
     @Test
     void theAnswersAreThoseOfTheStoreInAnyOrder() {
         Random random = new Random(1);
@@ -98,7 +109,7 @@ class ReadAheadTest {
     }
 
     @Test
-    void aUserWithoutTheRightToTheFolderStillGetsItsKeys() {
+    void aUserWithoutPermissionForTheFolderStillGetsItsKeys() {
         onlySingleKeys = true;
         put("/a/1", new byte[1], 1);
         put("/a/2", new byte[1], 1);

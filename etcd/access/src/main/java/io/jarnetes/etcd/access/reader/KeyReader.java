@@ -132,6 +132,13 @@ public final class KeyReader extends RemoteReader {
         return call(Methods.range(), request.setSerializable(unconfirmed.isPresent()).build());
     }
 
+    /** The first keys of {@link #values}, in one request. */
+    public List<Pair> page(String prefix, String from, long revision, int limit) {
+        return range(valuesFrom(prefix, from, revision).setLimit(limit)).getKvsList().stream()
+                .map(kv -> PolledMember.pair(kv, true))
+                .toList();
+    }
+
     @Override
     public Position position() {
         ResponseHeader header =

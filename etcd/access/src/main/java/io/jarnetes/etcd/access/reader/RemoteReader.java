@@ -50,12 +50,13 @@ abstract class RemoteReader implements StoreReader {
 
     @Override
     public void values(String prefix, String from, long revision, Predicate<Pair> taker) {
+        pages(valuesFrom(prefix, from, revision).setLimit(PAGE_VALUES), taker);
+    }
+
+    static RangeRequest.Builder valuesFrom(String prefix, String from, long revision) {
         KeyRange keys = KeyRange.prefix(prefix);
-        pages(
-                PolledMember.range(from.compareTo(keys.key()) > 0 ? from : keys.key(), revision)
-                        .setRangeEnd(keys.endBytes())
-                        .setLimit(PAGE_VALUES),
-                taker);
+        return PolledMember.range(from.compareTo(keys.key()) > 0 ? from : keys.key(), revision)
+                .setRangeEnd(keys.endBytes());
     }
 
     private long pages(RangeRequest.Builder request, Predicate<Pair> taker) {
