@@ -245,14 +245,20 @@ final class Collector {
         Resource resource = resource(dependent.apiVersion(), dependent.kind());
         List<ObjectNode> references = List.of(Json.of("$patch", "delete", "uid", owner));
         try {
-            client.patch(
+            client.submit(
                     resource.path(dependent.namespace(), dependent.name()),
                     ApiClient.Patch.STRATEGIC,
                     Json.of(
                             "metadata",
                             Json.of("ownerReferences", references, "uid", dependent.uid())));
         } catch (ApiException e) {
-            // Custom resources take no such patch, and the name may belong to a newer object.
+            if (e.notFound()) {
+                return;
+            }
+            // Custom resources take no such patch (415), and the name may belong to a newer object.
+            if (e.code() != 415 && e.code() != 422 && !e.conflict()) {
+                throw e;
+            }
             live(dependent.apiVersion(), dependent.kind(), dependent.namespace(), dependent.name())
                     .filter(live -> live.uid().equals(dependent.uid()))
                     .ifPresent(live -> removeOwners(live, Set.of(owner)));
