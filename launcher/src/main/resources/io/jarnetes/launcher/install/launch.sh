@@ -66,12 +66,12 @@ use_cache() {
 # moves_much_data WORDS...: whether etcdctl or etcdutl may hash or decrypt a whole database.
 moves_much_data() {
   case "$* " in
-    etcd[cu]tl*" snapshot save "* | etcd[cu]tl*" snapshot restore "* | etcdctl*" make-mirror "*) return ;;
+    etcd[cu]tl*" snapshot save "* | etcd[cu]tl*" snapshot restore "* | etcdctl*" make-mirror "*) return 0 ;;
     etcdctl*" get "*--prefix* | etcdctl*" get "*--from-key*) ;;
     *) return 1 ;;
   esac
   case "$* ${ETCDCTL_ENDPOINTS-} ${ETCDCTL_CACERT:+https:}" in
-    *--keys-only*) return 1 ;;
+    *--keys-only* | *--count-only* | *--limit*) return 1 ;;
     *https:* | *--cacert*) ;;
     *) return 1 ;;
   esac

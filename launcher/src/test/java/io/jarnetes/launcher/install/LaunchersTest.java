@@ -117,6 +117,8 @@ class LaunchersTest {
         "etcdctl make-mirror b, 4",
         "etcdctl --cacert=ca get / --prefix, 4",
         "etcdctl --cacert=ca get / --prefix --keys-only, 1",
+        "etcdctl --cacert=ca get / --prefix --count-only, 1",
+        "etcdctl --cacert=ca get / --prefix --limit=1, 1",
         "etcdctl --cacert=ca get color, 1",
         "etcdctl get / --prefix, 1",
         "etcdutl snapshot status x, 1",
