@@ -32,7 +32,7 @@ final class GeneratedSchema implements Schema {
     private final Map<String, TypeSchema> types = new ConcurrentHashMap<>();
     private final Map<GroupVersionKind, Optional<TypeSchema>> kinds = new ConcurrentHashMap<>();
 
-    /** They are large and rarely needed, so they stay only while somebody holds them. */
+    /** The texts are large and rarely needed, so they stay only while somebody holds them. */
     private WeakReference<@Nullable Descriptions> descriptions = new WeakReference<>(null);
 
     private GeneratedSchema(List<String> lines) {

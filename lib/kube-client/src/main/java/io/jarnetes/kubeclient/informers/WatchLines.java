@@ -26,8 +26,8 @@ final class WatchLines implements AutoCloseable {
     private static final long MAX_TREE_BYTES = Runtime.getRuntime().maxMemory() / 4;
 
     /**
-     * Nobody reads them. Their names are new in each Pod, so even skipping them would make Jackson
-     * copy its table of names for each event.
+     * No informer reads managedFields. Their names are new in each Pod, so even skipping them would
+     * make Jackson copy its table of names for each event.
      */
     private static final JsonCut MANAGED_FIELDS =
             new JsonCut("object", "metadata", "managedFields");
