@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,7 +104,8 @@ public final class ReadAhead {
     }
 
     private Page only(String key, long revision) {
-        return new Page(Stream.ofNullable(store.get(key, revision)).toList(), key);
+        Pair pair = store.get(key, revision);
+        return new Page(pair == null ? List.of() : List.of(pair), key);
     }
 
     private Page read(Pages pages, Folder folder, String from, int limit) {
