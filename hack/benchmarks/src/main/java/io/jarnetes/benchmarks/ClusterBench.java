@@ -128,7 +128,7 @@ final class ClusterBench {
         Contender members =
                 new Contender(
                         "Jarnetes, one JVM",
-                        programs.running(programs.javaFor("etcd"), programs.jar(), Members.class));
+                        programs.running(programs.javaFor("etcd"), Members.class));
         try (Fleet a =
                 Fleet.startTogether(
                         members, run.work().resolve("together"), 3, run.loops(), FLAGS)) {

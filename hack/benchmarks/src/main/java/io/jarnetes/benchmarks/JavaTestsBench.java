@@ -41,37 +41,25 @@ final class JavaTestsBench {
                         .formatted(rounds);
         run.measure(
                 Section.TESTING,
-                programs.base().name(),
+                "Fabric8's mock",
                 method,
                 figures -> {
-                    Figures mock = figures.beside("Fabric8's mock");
-                    Path classes = target.resolve("classes");
                     for (int round = 0; round < rounds; round++) {
-                        String ours = junit("jarnetes", classes, programs.jar());
-                        add(figures, "testing.", true, ours);
-                        add(
-                                figures,
-                                "testing.",
-                                false,
-                                junit(
-                                        "jarnetes",
-                                        programs.base().top().resolve("testing/target/classes"),
-                                        programs.base().jar()));
-                        add(mock, "testing.mock.", true, ours);
-                        add(mock, "testing.mock.", false, junit("mock", classes, programs.jar()));
+                        add(figures, true, junit("jarnetes"));
+                        add(figures, false, junit("mock"));
                     }
                 });
     }
 
-    private static void add(Figures figures, String prefix, boolean our, String output) {
+    private static void add(Figures figures, boolean our, String output) {
         for (MatchResult line : FIGURE.matcher(output).results().toList()) {
-            figures.add(prefix + line.group(1), "ms", our, Double.parseDouble(line.group(2)));
+            figures.add(
+                    "testing.mock." + line.group(1), "ms", our, Double.parseDouble(line.group(2)));
         }
     }
 
     /** Runs JUnit in a JVM without options, as most users do. */
-    private String junit(String server, Path classes, Path runtime)
-            throws IOException, InterruptedException {
+    private String junit(String server) throws IOException, InterruptedException {
         // A JVM opens every jar on its class path, so each side gets only those that its users
         // have.
         String wanted =
@@ -86,9 +74,13 @@ final class JavaTestsBench {
         return Processes.output(
                 List.of(
                         Programs.JAVA,
-                        "-Djarnetes.runtime=" + runtime,
+                        "-Djarnetes.runtime=" + programs.jar(),
                         "-cp",
-                        target.resolve("test-classes") + ":" + classes + ":" + jars,
+                        target.resolve("test-classes")
+                                + ":"
+                                + target.resolve("classes")
+                                + ":"
+                                + jars,
                         "io.jarnetes.testing.TestingBench",
                         server));
     }

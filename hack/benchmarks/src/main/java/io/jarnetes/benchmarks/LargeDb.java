@@ -68,7 +68,6 @@ final class LargeDb {
                         start(figures, ours, mine, true);
                         start(figures, theirs, other, false);
                     }
-                    InProcess.compareIndex(run, figures, mine.resolve(DB));
                 });
     }
 

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * {@code hack/bench storage}: measures the stores in process, the start with a large db, and
- * requests during compaction and defragmentation.
+ * {@code hack/bench storage}: measures the start with a large db, and requests during compaction
+ * and defragmentation.
  */
 final class StorageBench {
     private static final int CLIENTS = 100;
@@ -38,7 +38,6 @@ final class StorageBench {
     }
 
     void run() throws IOException, InterruptedException {
-        InProcess.compare(run);
         new LargeDb(run).run();
         if (!run.wants(Section.RANGES, Section.MAINTENANCE)) {
             return;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * {@code hack/bench startup} and {@code hack/bench deployment}: the time and the CPU time until a
+ * {@code hack/bench startup} and {@code hack/bench --against}: the time and the CPU time until a
  * control plane is ready, and until it has run a Deployment.
  */
 public final class StartupBench {

@@ -102,7 +102,7 @@ public final class Options {
         } else if (headline) {
             sections = Headline.sections();
         } else if (names.isEmpty() && !switches.isEmpty()) {
-            sections = Stream.of(Section.values()).filter(Section::byDefault).toList();
+            sections = Section.published().stream().filter(Section::byDefault).toList();
         } else {
             sections = choose(names);
         }
@@ -112,7 +112,7 @@ public final class Options {
     }
 
     private static List<Section> choose(List<String> names) {
-        List<Section> all = List.of(Section.values());
+        List<Section> all = Section.published();
         String area = names.isEmpty() ? "" : names.getFirst();
         if (names.size() == 1 && area.contains(",")) {
             return Stream.of(area.split(",", -1))

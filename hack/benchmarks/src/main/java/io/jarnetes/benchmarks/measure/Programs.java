@@ -10,19 +10,12 @@ import java.util.stream.Stream;
  * The programs that hack/bench has built or downloaded.
  *
  * @param top the repository
- * @param base the other side of figures for which upstream has no program
- * @param earlier the other side of the first Deployment
+ * @param earlier the commit of {@code --against}
  * @param against whether that is the other side of everything, instead of upstream
  * @param apiserver upstream's
  */
 public record Programs(
-        Path top,
-        Path jar,
-        Path peers,
-        Commit base,
-        Commit earlier,
-        boolean against,
-        Path apiserver) {
+        Path top, Path jar, Path peers, Commit earlier, boolean against, Path apiserver) {
     public static final String JAVA = System.getProperty("java.home") + "/bin/java";
     private static final String KUBERNETES = "kubernetes/usr/bin/";
 
@@ -30,10 +23,6 @@ public record Programs(
     public record Commit(String name, Path top) {
         private static Commit of(String property) {
             return new Commit("commit " + System.getProperty(property + ".commit"), path(property));
-        }
-
-        public Path jar() {
-            return top.resolve("launcher/target/jarnetes.jar");
         }
 
         public Contender program(String program) {
@@ -48,7 +37,6 @@ public record Programs(
                 path("bench.top"),
                 path("bench.jar"),
                 peers,
-                Commit.of("bench.base"),
                 Commit.of("bench.earlier"),
                 options.has("--against"),
                 options.peer().orElse(peers.resolve(KUBERNETES + "kube-apiserver")));
@@ -81,15 +69,11 @@ public record Programs(
         return Stream.concat(Stream.of(JAVA), flags.lines()).toList();
     }
 
-    /** Completes a command of Java so that it runs a class of this module with a product's jar. */
-    public List<String> running(List<String> java, Path product, Class<?> main) {
+    /** Completes a command of Java so that it runs a class of this module with our jar. */
+    public List<String> running(List<String> java, Class<?> main) {
         String classes = System.getProperty("java.class.path").replaceFirst("^[^:]*", "");
         return Processes.plus(
-                java,
-                "--enable-native-access=ALL-UNNAMED",
-                "-cp",
-                product + classes,
-                main.getName());
+                java, "--enable-native-access=ALL-UNNAMED", "-cp", jar + classes, main.getName());
     }
 
     /** The path of one of the Go programs in hack/benchmarks. */

@@ -8,7 +8,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** RESULTS.md: the {@link Headline}, the machine and the method, and all sections in order. */
 public final class Page {
@@ -43,8 +42,8 @@ public final class Page {
             The method is the same in all sections:
 
             - Jarnetes and a baseline are measured in the same run. The baseline is upstream's \
-            program wherever there is one, and otherwise a fixed earlier commit of Jarnetes. A few \
-            figures compare a program with itself in an easier case.
+            program wherever there is one. A few figures \
+            compare a program with itself in an easier case.
             - A cell has the median of all rounds, and then their range. A cell without a range is a \
             single measurement.
             - Only ratios are judged. [targets.tsv](targets.tsv) gives a figure a limit, which \
@@ -113,7 +112,9 @@ public final class Page {
                                 incomplete(),
                                 numbered(machines)));
         for (Section section : Section.values()) {
-            page.append(heading(section)).append(text(section, machines)).append('\n');
+            if (sections.containsKey(section) || Section.published().contains(section)) {
+                page.append(heading(section)).append(text(section, machines)).append('\n');
+            }
         }
         return page.toString();
     }
@@ -136,7 +137,7 @@ public final class Page {
 
     private String incomplete() {
         String headings =
-                Stream.of(Section.values())
+                Section.published().stream()
                         .filter(section -> {
                             Measurement measured = sections.get(section);
                             return measured == null || measured.body.contains(FAILED);

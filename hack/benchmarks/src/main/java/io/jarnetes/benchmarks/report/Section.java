@@ -1,5 +1,8 @@
 package io.jarnetes.benchmarks.report;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 /** The sections of RESULTS.md, in their order. Each is an area of hack/bench, or a part of one. */
 public enum Section {
     STARTUP("startup", "", "Start-up"),
@@ -39,7 +42,6 @@ public enum Section {
     GO_CLIENT("go-client", "", "etcd: three members and clients in Go"),
     NETWORK("network", "five", "Five machines, 5 ms apart"),
     RENEWALS("network", "leases", "Lease renewals beside etcd 3.6"),
-    STORES("storage", "process", "Storage: without a server"),
     LARGE("storage", "large", "Storage: a large database"),
     RANGES("storage", "ranges", "Storage: ranges"),
     MAINTENANCE("storage", "shade", "Storage: compaction and defragmentation"),
@@ -71,6 +73,11 @@ public enum Section {
 
     public String heading() {
         return heading;
+    }
+
+    /** All but the first Deployment, which only {@code --against} measures. */
+    public static List<Section> published() {
+        return Stream.of(values()).filter(section -> section != DEPLOYMENT).toList();
     }
 
     /** Whether a run of all areas has it. Churn and large clusters would each add an hour. */

@@ -25,6 +25,7 @@ class OptionsTest {
                                         Section.PODS_WITH_THREE,
                                         Section.MANY_NODES,
                                         Section.MAXIMUM,
+                                        Section.DEPLOYMENT,
                                         Section.CHURN,
                                         Section.LARGE_BESIDE_UPSTREAM,
                                         Section.LARGEST,
@@ -33,7 +34,7 @@ class OptionsTest {
                 .containsExactly(Section.WRITES, Section.FAILOVER);
         assertThat(parse("pods,idle").areas()).containsExactly("pods", "idle");
         assertThat(parse("apiserver --objects 100").sections()).hasSize(3);
-        for (Section section : Section.values()) {
+        for (Section section : Section.published()) {
             assertThat(parse(section.command().replace("hack/bench ", "")).sections())
                     .containsExactly(section);
         }
@@ -75,10 +76,10 @@ class OptionsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "nothing,areas: startup deployment idle",
+        "nothing,areas: startup idle",
         "--against,needs a value",
         "idle --against HEAD,takes no idle",
-        "storage one,parts of storage: process",
+        "storage one,parts of storage: large",
         "headline --short,fixed sections and sizes",
         "headline --runs 1,fixed sections and sizes",
         "idle headline,fixed sections and sizes",

@@ -147,9 +147,7 @@ class ReportTest {
         report.record(Section.IDLE, "", new Figures(""), true);
         assertThat(report.finish(false)).isEqualTo(2);
         assertThat(Files.readString(file))
-                .contains(
-                        "`startup.fresh`",
-                        "not measured:** The first Deployment; When nothing happens;")
+                .contains("`startup.fresh`", "not measured:** When nothing happens;")
                 .containsOnlyOnce("The measurement failed");
     }
 
