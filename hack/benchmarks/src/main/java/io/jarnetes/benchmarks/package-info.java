@@ -1,5 +1,5 @@
 /**
- * {@code hack/bench}: measures our programs beside upstream's, or else beside a base commit.
+ * {@code hack/bench}: measures our programs beside upstream's.
  *
  * <p>Servers are processes of their own, started in the same way, and loaded in turn by one load
  * generator that treats them all the same. The result is the ratio of two medians of the same run,
