@@ -12,7 +12,7 @@ import java.util.random.RandomGenerator;
  */
 final class Draw {
 
-    private static final double ALWAYS_DRAWN = 0.2;
+    private static final double ALWAYS_DRAWN = 0.4;
 
     private Draw() {}
 
