@@ -169,7 +169,13 @@ public final class ApiTranscript implements AutoCloseable {
                             .map(this::text)
                             .toList();
             case "http" -> http(words[1], rest);
-            case "v2" -> v2.call(words[1], meant(rest)).stream().map(this::named).toList();
+            case "v2" -> {
+                List<String> answer = v2.call(words[1], meant(rest));
+                if (rest.contains("/v2/members")) {
+                    awaitMembershipSettled(new Metadata());
+                }
+                yield answer.stream().map(this::named).toList();
+            }
             case "v2begin" -> {
                 v2.begin(words[1], meant(rest));
                 yield List.of();
@@ -295,10 +301,7 @@ public final class ApiTranscript implements AutoCloseable {
             String request = parts.group(4) == null ? "" : parts.group(4);
             Message answer = unary(method(parts.group(3)), request, metadata);
             if (parts.group(3).startsWith("Member")) {
-                // Before 3.6, upstream answers a membership change slightly before it accepts the
-                // next one, and silently drops one that comes too early. A read through Raft is
-                // answered only after that moment.
-                unary(method("Range"), "key: \"settled\"", metadata);
+                awaitMembershipSettled(metadata);
             }
             if (parts.group(5) != null) {
                 Object value = inner(answer, parts.group(6));
@@ -310,6 +313,15 @@ public final class ApiTranscript implements AutoCloseable {
         } catch (StatusRuntimeException e) {
             return text(e);
         }
+    }
+
+    /**
+     * Before 3.6, upstream answers a membership change, even a refused one, slightly before it
+     * accepts the next, and silently drops one that comes too early. A read through Raft is
+     * answered only after that moment.
+     */
+    private void awaitMembershipSettled(Metadata metadata) throws TextFormat.ParseException {
+        unary(method("Range"), "key: \"settled\"", metadata);
     }
 
     /** The field of the message, or of the first message in it that has it. */
