@@ -215,6 +215,21 @@ class TestRunTest {
     }
 
     @Test
+    void theSuiteWorkersRunsOnlyAfterAChangeToItsCode() throws IOException {
+        write("high/src/test/java/NodeTest.java", "@" + "Tag(\"workers\")");
+        write("tests/scenarios/features.txt", "workers 1 1\n  node/code\n\nup 1 1\n  other\n");
+        String list = "hack/test --integration --list";
+        assertThat(run(list).output()).as("without a tested commit").contains("workers high");
+        run("git rev-parse HEAD > tests/scenarios/tested-commit");
+        write("other/file", "");
+        assertThat(run(list).output()).contains("is left out").doesNotContain("workers high");
+        assertThat(run(list + " --sample all").output()).contains("workers high");
+        assertThat(run("hack/test --only workers --list").output()).contains("workers high");
+        write("node/code/file", "");
+        assertThat(run(list).output()).contains("workers high");
+    }
+
+    @Test
     void theLastLinesCountTestsAndCasesThatWereLeftOut() throws IOException {
         String module = "[ERROR] Tests run: 10, Failures: 2, Errors: 1, Skipped: 1";
         write(
