@@ -88,6 +88,8 @@ flags_for() {
     case ${1-} in ${rule%=*}) break ;; esac
   done
   list=${rule#*=}
+  # These read one object, which takes a quarter longer with C2.
+  case "${1-} ${2-}" in 'registry get' | 'registry history' | 'registry diff') list=client ;; esac
   if [ "$jvm_feature" = "$jvm_version" ]; then
     eval "jvm_flags=\$jvm_$list"
     ! moves_much_data "$@" || jvm_flags="$jvm_flags $jvm_with_c2"

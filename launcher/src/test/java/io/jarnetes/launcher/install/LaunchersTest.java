@@ -111,6 +111,9 @@ class LaunchersTest {
     @ParameterizedTest
     @CsvSource({
         "registry du, 4",
+        "registry export ns/shop, 4",
+        "registry get ns/shop, 1",
+        "registry history ns/shop, 1",
         "snapshot save, 4",
         "etcdctl --endpoints=a snapshot save x, 4",
         "etcdutl snapshot restore x, 4",
