@@ -6,12 +6,14 @@ import io.jarnetes.benchmarks.apiserver.BackupBench;
 import io.jarnetes.benchmarks.apiserver.FirstCreations;
 import io.jarnetes.benchmarks.controlplane.ChallengesBench;
 import io.jarnetes.benchmarks.controlplane.ChurnBench;
+import io.jarnetes.benchmarks.controlplane.CommandsBench;
 import io.jarnetes.benchmarks.controlplane.DefinitionsBench;
 import io.jarnetes.benchmarks.controlplane.GrowthBench;
 import io.jarnetes.benchmarks.controlplane.IdleBench;
 import io.jarnetes.benchmarks.controlplane.LargeBench;
 import io.jarnetes.benchmarks.controlplane.MemberLossBench;
 import io.jarnetes.benchmarks.controlplane.OperatorsBench;
+import io.jarnetes.benchmarks.controlplane.OrphansBench;
 import io.jarnetes.benchmarks.controlplane.PodsBench;
 import io.jarnetes.benchmarks.controlplane.SchedulerBench;
 import io.jarnetes.benchmarks.controlplane.StartupBench;
@@ -150,6 +152,7 @@ final class Main {
             case "member-loss" -> MemberLossBench.run(run);
             case "scheduler" -> new SchedulerBench(run).run();
             case "pods" -> PodsBench.run(run);
+            case "orphans" -> OrphansBench.run(run);
             case "growth" -> new GrowthBench(run).run();
             case "churn" -> new ChurnBench(run).run();
             case "large" -> new LargeBench(run).run();
@@ -159,6 +162,7 @@ final class Main {
             case "testing" -> new JavaTestsBench(run).run();
             case "operators" -> new OperatorsBench(run).run();
             case "etcdctl" -> EtcdctlBench.run(run);
+            case "commands" -> CommandsBench.run(run);
             case "launchers" -> LaunchersBench.run(run);
             case "apiserver" -> new ApiserverBench(run).run();
             case "first-seconds" -> {

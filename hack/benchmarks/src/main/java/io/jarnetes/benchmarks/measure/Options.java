@@ -32,7 +32,7 @@ public final class Options {
               --smoke              a tiny trial run that leaves RESULTS.md unchanged
               --prepare            only build, train, download and create the data; use it before --short
               --runs N             the number of rounds, where an area has several
-              --peer PATH          another build of upstream's kube-apiserver
+              --peer FOLDER        another build of upstream's kube-apiserver, controller manager and scheduler
               --pods N, --large N  for scheduler: the Pods on 100 nodes, and on 1,000
               --definitions N      for definitions: the number of CRDs; the limits are for 1,000
               --objects N          for apiserver: the length of the lists; leaves RESULTS.md unchanged
@@ -85,7 +85,7 @@ public final class Options {
                     var _ = value(word, words);
                     switches.addAll(List.of(word, "--short"));
                 }
-                case "--peer" -> peer = executable(value(word, words));
+                case "--peer" -> peer = servers(value(word, words));
                 case "--java-options" -> javaOptions = value(word, words).strip();
                 default -> names.add(word);
             }
@@ -151,11 +151,11 @@ public final class Options {
         return number;
     }
 
-    private static Path executable(String text) {
+    private static Path servers(String text) {
         Path path = Path.of(text).toAbsolutePath();
         require(
-                Files.isRegularFile(path) && Files.isExecutable(path),
-                "--peer " + text + ": this isn't an executable file");
+                Files.isExecutable(path.resolve("kube-apiserver")),
+                "--peer " + text + ": this isn't a folder with kube-apiserver");
         return path;
     }
 
@@ -195,7 +195,7 @@ public final class Options {
         return numbers.getOrDefault(flag, otherwise);
     }
 
-    /** Another kube-apiserver than that of hack/lib/peers. */
+    /** A folder with other Kubernetes servers than those of hack/lib/peers. */
     public Optional<Path> peer() {
         return Optional.ofNullable(peer);
     }

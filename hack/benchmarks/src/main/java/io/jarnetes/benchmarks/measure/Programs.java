@@ -12,19 +12,14 @@ import java.util.stream.Stream;
  * @param top the repository
  * @param earlier the commit of {@code --against}
  * @param against whether that is the other side of everything, instead of upstream
- * @param apiserver upstream's
+ * @param kubernetes the folder with upstream's servers
  */
 public record Programs(
-        Path top, Path jar, Path peers, Commit earlier, boolean against, Path apiserver) {
+        Path top, Path jar, Path peers, Commit earlier, boolean against, Path kubernetes) {
     public static final String JAVA = System.getProperty("java.home") + "/bin/java";
-    private static final String KUBERNETES = "kubernetes/usr/bin/";
 
     /** A commit that was built in a folder of its own. */
     public record Commit(String name, Path top) {
-        private static Commit of(String property) {
-            return new Commit("commit " + System.getProperty(property + ".commit"), path(property));
-        }
-
         public Contender program(String program) {
             return new Contender(name, List.of(top.resolve("bin/jarnetes").toString(), program));
         }
@@ -37,9 +32,11 @@ public record Programs(
                 path("bench.top"),
                 path("bench.jar"),
                 peers,
-                Commit.of("bench.earlier"),
+                new Commit(
+                        "commit " + System.getProperty("bench.earlier.commit"),
+                        path("bench.earlier")),
                 options.has("--against"),
-                options.peer().orElse(peers.resolve(KUBERNETES + "kube-apiserver")));
+                options.peer().orElse(peers.resolve("kubernetes/usr/bin")));
     }
 
     private static Path path(String property) {
@@ -87,9 +84,8 @@ public record Programs(
                 switch (program) {
                     case "etcd", "etcdctl", "etcdutl" ->
                             peers.resolve("etcd-3.5.30/usr/bin/" + program);
-                    case "kubectl" -> peers.resolve("kubectl/usr/bin/kubectl");
-                    case "kube-apiserver" -> apiserver;
-                    default -> peers.resolve(KUBERNETES + program);
+                    case "kubectl" -> peers.resolve("kubectl-1.34/usr/bin/kubectl");
+                    default -> kubernetes.resolve(program);
                 };
         return path.toString();
     }

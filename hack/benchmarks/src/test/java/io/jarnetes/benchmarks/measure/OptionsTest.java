@@ -17,8 +17,7 @@ class OptionsTest {
 
     @Test
     void areasAndPartsChooseSections() {
-        String program = ProcessHandle.current().info().command().orElseThrow();
-        assertThat(new Options(List.of("--check", "--peer", program)).sections())
+        assertThat(new Options(List.of("--check")).sections())
                 .containsExactlyElementsOf(
                         EnumSet.complementOf(
                                 EnumSet.of(
@@ -90,7 +89,7 @@ class OptionsTest {
         "startup --runs x,from 1 to",
         "apiserver --objects 99,from 100 to",
         "scheduler --pods 1200,multiple of 500",
-        "apiserver --peer src,executable file"
+        "apiserver --peer src,a folder with kube-apiserver"
     })
     void mistakesAreExplained(String line, String message) {
         assertThatThrownBy(() -> parse(line)).hasMessageContaining(message);
