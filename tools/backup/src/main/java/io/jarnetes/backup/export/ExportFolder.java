@@ -202,6 +202,8 @@ public final class ExportFolder {
                 restoreStatus(document);
                 precautions.bind(owners, document);
                 restoreOwners(document);
+                status.endJob();
+                owners.endJob();
             }
             if (out.checkError()) {
                 throw new IOException(file + " is incomplete; the disk may be full");

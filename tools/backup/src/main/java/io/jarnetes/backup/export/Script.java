@@ -2,6 +2,8 @@ package io.jarnetes.backup.export;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * Calls of kubectl, as a script for sh or cmd. It passes its arguments on to kubectl, continues
@@ -11,8 +13,17 @@ import java.util.List;
 final class Script {
     static final String PARTS = "parts";
 
+    /** Most of a call is kubectl's start, so one for each processor of a laptop. */
+    static final int JOBS_AT_ONCE = 8;
+
+    /** Fewer jobs take only seconds, and keep their output in order. */
+    static final int MANY_JOBS = 50;
+
     private final boolean batch;
     private final List<String> lines = new ArrayList<>();
+
+    /** The number of lines at the end of each job. */
+    private final SortedSet<Integer> jobEnds = new TreeSet<>();
 
     Script(boolean batch) {
         this.batch = batch;
@@ -25,6 +36,16 @@ final class Script {
     /** Adds commands, of which each runs only if the one before has succeeded. */
     void add(String... commands) {
         lines.add(chain(commands));
+    }
+
+    /**
+     * Makes the commands since the last job into one, which may run beside the others. In a script
+     * with jobs, every command must be part of one. cmd always runs them in turn.
+     */
+    void endJob() {
+        if (!lines.isEmpty()) {
+            jobEnds.add(lines.size());
+        }
     }
 
     /** Adds commands that run only if the object in a file exists. */
@@ -141,7 +162,32 @@ final class Script {
                         + String.join("\r\n", lines)
                         + "\r\nexit /b %status%\r\n"
                 : "here=$(dirname \"$0\")\nstatus=0\n"
-                        + String.join("\n", lines)
+                        + String.join("\n", jobEnds.size() < MANY_JOBS ? lines : inParallel())
                         + "\nexit $status\n";
+    }
+
+    /** Each job waits for the one that last had its slot. */
+    private List<String> inParallel() {
+        List<String> text = new ArrayList<>();
+        int start = 0;
+        int started = 0;
+        for (int end : jobEnds) {
+            int slot = started % JOBS_AT_ONCE;
+            if (started >= JOBS_AT_ONCE) {
+                text.add(awaitJob(slot));
+            }
+            String commands = String.join("; ", lines.subList(start, end));
+            text.add("(" + commands + "; exit $status) & job" + slot + "=$!");
+            start = end;
+            started++;
+        }
+        for (int slot = 0; slot < JOBS_AT_ONCE; slot++) {
+            text.add(awaitJob(slot));
+        }
+        return text;
+    }
+
+    private static String awaitJob(int slot) {
+        return "wait $job" + slot + " || status=1";
     }
 }
