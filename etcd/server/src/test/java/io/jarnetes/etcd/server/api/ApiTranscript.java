@@ -300,9 +300,6 @@ public final class ApiTranscript implements AutoCloseable {
         try {
             String request = parts.group(4) == null ? "" : parts.group(4);
             Message answer = unary(method(parts.group(3)), request, metadata);
-            if (parts.group(3).startsWith("Member")) {
-                awaitMembershipSettled(metadata);
-            }
             if (parts.group(5) != null) {
                 Object value = inner(answer, parts.group(6));
                 shown.put(
@@ -312,6 +309,10 @@ public final class ApiTranscript implements AutoCloseable {
             return text(answer);
         } catch (StatusRuntimeException e) {
             return text(e);
+        } finally {
+            if (parts.group(3).startsWith("Member")) {
+                awaitMembershipSettled(metadata);
+            }
         }
     }
 
@@ -321,7 +322,11 @@ public final class ApiTranscript implements AutoCloseable {
      * answered only after that moment.
      */
     private void awaitMembershipSettled(Metadata metadata) throws TextFormat.ParseException {
-        unary(method("Range"), "key: \"settled\"", metadata);
+        try {
+            unary(method("Range"), "key: \"settled\"", metadata);
+        } catch (StatusRuntimeException e) {
+            // A caller that may not read couldn't change the members either.
+        }
     }
 
     /** The field of the message, or of the first message in it that has it. */
