@@ -87,11 +87,12 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      # Go takes long, and most of the disk, to build upstream's programs.
+      # Go takes long, and most of the disk, to build upstream's programs. Only a run of all
+      # scenarios is sure to build those of the workers, so it has a cache of its own.
       - uses: actions/cache@v4
         with:
           path: .cache/peers
-          key: peers-${{ hashFiles('hack/lib/peers', 'hack/lib/test/tools', 'tests/tools/**') }}
+          key: peers-${{ inputs.sample == 'all' }}-${{ hashFiles('hack/lib/peers', 'hack/lib/test/tools', 'tests/tools/**') }}
       # The runner moves HOME, but Java takes the home folder from /etc/passwd.
       - run: |
           git config --global --add safe.directory "$PWD"

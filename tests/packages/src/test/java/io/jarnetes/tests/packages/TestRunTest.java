@@ -222,7 +222,7 @@ class TestRunTest {
         assertThat(run(list).output()).as("without a tested commit").contains("workers high");
         run("git rev-parse HEAD > tests/scenarios/tested-commit");
         write("other/file", "");
-        assertThat(run(list).output()).contains("is left out").doesNotContain("workers high");
+        assertThat(run(list).output()).contains("not run").doesNotContain("workers high");
         assertThat(run(list + " --sample all").output()).contains("workers high");
         assertThat(run("hack/test --only workers --list").output()).contains("workers high");
         write("node/code/file", "");
