@@ -58,7 +58,7 @@ public final class CommandsBench {
                     try (Cluster cluster = Cluster.fresh(run, true, 1, 2)) {
                         cluster.start();
                         CommandsBench bench = new CommandsBench(run, cluster, rounds);
-                        bench.export(figures.beside("kubectl"), roles);
+                        bench.export(figures.beside("kubectl 1.34.3"), roles);
                         bench.bulk(figures, keys);
                     }
                 });

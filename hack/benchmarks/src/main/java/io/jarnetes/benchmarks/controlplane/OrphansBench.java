@@ -49,6 +49,10 @@ public final class OrphansBench {
             orphan(cluster, dependents);
         }
         figures.add("orphans.fifth", "ms", cluster.our(), orphan(cluster, dependents));
+        String owners = "-ojsonpath={range .items[*]}({.metadata.ownerReferences}){end}";
+        if (!cluster.kubectl("get", "secrets", owners).equals("()".repeat(5 * dependents))) {
+            throw new IOException("some dependents were deleted, or still have their owner");
+        }
     }
 
     private static double orphan(Cluster cluster, int dependents)

@@ -53,9 +53,6 @@ public final class Options {
     private static final List<Section> AGAINST =
             List.of(Section.DEPLOYMENT, Section.PODS, Section.ETCDCTL, Section.WRITES);
 
-    private static final Set<String> HEADLINE_WORDS =
-            Set.of("headline", "--check", "--prepare", "--smoke");
-
     private final List<Section> sections;
     private final Set<String> switches = new HashSet<>();
     private final Map<String, Integer> numbers = new HashMap<>();
@@ -95,8 +92,8 @@ public final class Options {
                 "--against chooses its areas itself, and takes no " + String.join(" ", names));
         headline = names.contains("headline");
         require(
-                !headline || HEADLINE_WORDS.containsAll(args),
-                "headline has fixed sections and sizes, and takes only --check, --prepare and --smoke");
+                !headline || (names.size() == 1 && numbers.isEmpty() && !has("--short")),
+                "headline has fixed sections and sizes, and takes only --check, --peer, --prepare and --smoke");
         if (has("--against")) {
             sections = AGAINST;
         } else if (headline) {
@@ -153,9 +150,12 @@ public final class Options {
 
     private static Path servers(String text) {
         Path path = Path.of(text).toAbsolutePath();
-        require(
-                Files.isExecutable(path.resolve("kube-apiserver")),
-                "--peer " + text + ": this isn't a folder with kube-apiserver");
+        for (String server :
+                List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler")) {
+            require(
+                    Files.isRegularFile(path.resolve(server)),
+                    "--peer " + text + ": this isn't a folder with " + server);
+        }
         return path;
     }
 

@@ -20,7 +20,7 @@ public final class Headline {
             %s
             All rows come from one run of `%s` on %s, %s
 
-            Every row has three members of etcd. The control planes have the defaults of `up`, which \
+            All rows but one have three members. The control planes have the defaults of `up`, which \
             include TLS. The last four rows measure etcd alone, as three processes without TLS. Where \
             several versions of upstream were measured, the row has the fastest.\
             """;
@@ -35,6 +35,7 @@ public final class Headline {
                             Section.PODS_WITH_THREE,
                             "pods.three.rate",
                             "Pods that become ready, of 3,000 on 100 nodes"),
+                    new Line(Section.PODS, "pods.rate", "The same with one member of etcd"),
                     new Line(
                             Section.DEFINITIONS,
                             "definitions.restart.served",

@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.benchmarks.report.Section;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -61,9 +65,19 @@ class OptionsTest {
         Options options = parse("headline --check");
         assertThat(options.headline()).isTrue();
         assertThat(options.sections())
-                .contains(Section.PODS_WITH_THREE)
-                .doesNotContain(Section.PODS);
+                .contains(Section.PODS_WITH_THREE, Section.PODS)
+                .doesNotContain(Section.SCHEDULER);
         assertThat(parse("--check").headline()).isFalse();
+    }
+
+    @Test
+    void aPeerIsAFolderWithAllThreeServers(@TempDir Path folder) throws IOException {
+        List<String> args = List.of("headline", "--peer", folder.toString());
+        Files.createFile(folder.resolve("kube-apiserver"));
+        Files.createFile(folder.resolve("kube-controller-manager"));
+        assertThatThrownBy(() -> new Options(args)).hasMessageContaining("with kube-scheduler");
+        Files.createFile(folder.resolve("kube-scheduler"));
+        assertThat(new Options(args).peer()).contains(folder);
     }
 
     @Test

@@ -51,6 +51,7 @@ class ReportTest {
                         "startup.fresh",
                         "idle.up.rss",
                         "pods.three.rate",
+                        "pods.rate",
                         "definitions.restart.served",
                         "etcdctl.get.tls",
                         "go.put.rate",
