@@ -152,8 +152,9 @@ public final class Options {
         Path path = Path.of(text).toAbsolutePath();
         for (String server :
                 List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler")) {
+            Path program = path.resolve(server);
             require(
-                    Files.isRegularFile(path.resolve(server)),
+                    Files.isRegularFile(program) && Files.isExecutable(program),
                     "--peer " + text + ": this isn't a folder with " + server);
         }
         return path;

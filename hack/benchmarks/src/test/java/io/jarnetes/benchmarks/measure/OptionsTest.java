@@ -73,11 +73,15 @@ class OptionsTest {
     @Test
     void aPeerIsAFolderWithAllThreeServers(@TempDir Path folder) throws IOException {
         List<String> args = List.of("headline", "--peer", folder.toString());
-        Files.createFile(folder.resolve("kube-apiserver"));
-        Files.createFile(folder.resolve("kube-controller-manager"));
+        createProgram(folder.resolve("kube-apiserver"));
+        createProgram(folder.resolve("kube-controller-manager"));
         assertThatThrownBy(() -> new Options(args)).hasMessageContaining("with kube-scheduler");
-        Files.createFile(folder.resolve("kube-scheduler"));
+        createProgram(folder.resolve("kube-scheduler"));
         assertThat(new Options(args).peer()).contains(folder);
+    }
+
+    private static void createProgram(Path file) throws IOException {
+        assertThat(Files.createFile(file).toFile().setExecutable(true)).isTrue();
     }
 
     @Test
