@@ -6,6 +6,7 @@ import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.base.Program;
+import io.jarnetes.cluster.manifests.Manifest;
 import io.jarnetes.cluster.manifests.ManifestReview;
 import io.jarnetes.cluster.manifests.Manifests;
 import io.jarnetes.cluster.network.ApiProbe;
@@ -14,6 +15,7 @@ import io.jarnetes.cluster.spec.ClusterSpec;
 import io.jarnetes.cluster.spec.ComponentOptions;
 import io.jarnetes.cluster.state.ComponentStatus;
 import io.jarnetes.cluster.state.ComponentStatus.State;
+import io.jarnetes.cluster.staticpods.StaticPods;
 import io.jarnetes.cluster.up.ClusterSetup;
 import io.jarnetes.cluster.up.RunningCluster;
 import io.jarnetes.cluster.up.StartPlan;
@@ -30,6 +32,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +57,11 @@ import org.junit.jupiter.api.io.TempDir;
 class UpEditsTest {
 
     private static final String ETCD = "etcd-1";
+
+    private static final Duration ANSWER_LIMIT = Duration.ofSeconds(90);
+
+    /** Each look costs a TLS handshake, which takes the processor from the components. */
+    private static final Duration ANSWER_PAUSE = Duration.ofMillis(100);
 
     /** A Lease is renewed at once, and isn't lost on a busy machine. */
     private static final List<String> ELECTION =
@@ -181,25 +189,29 @@ class UpEditsTest {
     private void play(String pod, List<Edit> edits) throws IOException {
         Path file = manifests.folder().resolve(pod + ".yaml");
         String first = pod.equals("web") ? Edit.WEB : Files.readString(file);
+        StaticPods pods = Objects.requireNonNull(cluster.staticPods());
         Set<String> saved = Set.of(pod + ".yaml");
         Edit undo = new Edit(pod, "undone-" + pod, List.of(), "", "works ready", "", false);
         for (Edit edit : Stream.concat(edits.stream(), Stream.of(undo)).toList()) {
             Map<String, byte[]> files = edit.apply(first, variables);
             int logged = log(edit).length();
-            for (Map.Entry<String, byte[]> each : files.entrySet()) {
-                Path part = Files.write(top.resolve(pod), each.getValue());
-                Files.move(part, manifests.folder().resolve(each.getKey()), ATOMIC_MOVE);
-            }
-            for (String name : saved) {
-                if (!files.containsKey(name)) {
-                    Files.deleteIfExists(manifests.folder().resolve(name));
+            if (edit.equals(undo)) {
+                // One edit of each Pod is left to the timer, like the edits of a user.
+                save(pod, files, saved);
+                pods.awaitEdits();
+            } else {
+                saveAndApply(pods, pod, files, saved);
+                if (expected(edit).endsWith("hidden") && hasValidManifest(edit)) {
+                    // A poll period gives the node time to create a mirror that mustn't appear.
+                    pods.awaitEdits();
                 }
             }
             saved = files.keySet();
-            Objects.requireNonNull(cluster.staticPods()).awaitEdits();
             Instant since = Instant.now();
             Eventually.until(
                     edit.name(),
+                    ANSWER_LIMIT,
+                    ANSWER_PAUSE,
                     () -> {
                         assertThat(answer(edit, since, logged)).isEqualTo(expected(edit));
                         return true;
@@ -208,6 +220,33 @@ class UpEditsTest {
                 checkWhatIsSaid(edit, saved);
             }
         }
+    }
+
+    /** Synchronized, so that no other Pod's thread applies half of an edit with several files. */
+    private synchronized void saveAndApply(
+            StaticPods pods, String pod, Map<String, byte[]> files, Set<String> before)
+            throws IOException {
+        save(pod, files, before);
+        pods.applyEdits();
+    }
+
+    private synchronized void save(String pod, Map<String, byte[]> files, Set<String> before)
+            throws IOException {
+        for (Map.Entry<String, byte[]> each : files.entrySet()) {
+            Path part = Files.write(top.resolve(pod), each.getValue());
+            Files.move(part, manifests.folder().resolve(each.getKey()), ATOMIC_MOVE);
+        }
+        for (String name : before) {
+            if (!files.containsKey(name)) {
+                Files.deleteIfExists(manifests.folder().resolve(name));
+            }
+        }
+    }
+
+    private boolean hasValidManifest(Edit edit) {
+        return Manifests.chosen(manifests.files()).values().stream()
+                .filter(Manifest::isValid)
+                .anyMatch(each -> edit.name().equals(KubeObject.of(each.pod()).label("edit")));
     }
 
     private void checkWhatIsSaid(Edit edit, Set<String> files) {

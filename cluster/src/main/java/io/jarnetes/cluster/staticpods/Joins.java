@@ -12,7 +12,7 @@ import java.util.List;
  */
 record Joins(MemberStarts starts, Problems problems) {
 
-    /** Reports each obstacle once. Only the thread that polls the manifests calls this. */
+    /** Reports each obstacle once. Only a poll of the manifests calls this, one at a time. */
     void offer(List<Manifest> manifests) {
         List<String> obstacles = new ArrayList<>();
         for (Manifest manifest : manifests) {

@@ -87,6 +87,7 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
     private final Joins joins;
     private final Problems warnings;
     private final StopSignal signal = new StopSignal();
+    private final Object pollLock = new Object();
     private final AtomicLong polls = new AtomicLong();
     private final Map<String, Active> active = new ConcurrentHashMap<>();
 
@@ -211,14 +212,28 @@ public final class StaticPods implements ControlPlaneNode.Source, AutoCloseable 
     }
 
     private void poll() {
-        // The previous poll counts even if it failed, or an unreadable folder would block waiters.
-        long previous = polls.getAndIncrement();
-        if (!filesChanging) {
-            lastSteadyPoll = previous;
+        synchronized (pollLock) {
+            // A poll counts even if it failed, or an unreadable folder would block waiters.
+            long previous = polls.getAndIncrement();
+            if (!filesChanging) {
+                lastSteadyPoll = previous;
+            }
+            filesChanging = false;
+            apply(changes());
+            joins.offer(unusedMemberManifests());
         }
-        filesChanging = false;
-        apply(changes());
-        joins.offer(unusedMemberManifests());
+    }
+
+    /**
+     * Applies the edits that are on disk now. Unlike {@link #awaitEdits}, this leaves an editor no
+     * time to finish saving, so the caller must know that nobody is writing a manifest.
+     */
+    public void applyEdits() {
+        synchronized (pollLock) {
+            do {
+                poll();
+            } while (filesChanging);
+        }
     }
 
     /** Waits until the edits that are on disk now have been applied. */
