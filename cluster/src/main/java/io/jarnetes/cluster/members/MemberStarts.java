@@ -239,6 +239,10 @@ public final class MemberStarts implements Switches.NewMembers, AutoCloseable {
      * them and get other data. Clients stop faster while etcd still runs.
      */
     public List<String> outdatedBy(Set<String> restarted) {
+        // Every poll of the manifests comes here, and the checks below parse them all many times.
+        if (restarted.stream().noneMatch(MemberSlot::isName)) {
+            return List.of();
+        }
         List<String> outdated = clients.running();
         if (restarted.containsAll(outdated)
                 || lines.members().stream()
