@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Unary calls as futures, which are repeated as {@link Retries} allows. */
@@ -23,14 +24,23 @@ final class Calls {
 
     private final Endpoints endpoints;
     private final Duration timeout;
+    private final IntToLongFunction pauseMillis;
 
     Calls(Endpoints endpoints, Duration timeout) {
+        this(endpoints, timeout, Retries::pauseMillis);
+    }
+
+    /**
+     * @param pauseMillis replaces {@link Retries#pauseMillis}
+     */
+    Calls(Endpoints endpoints, Duration timeout, IntToLongFunction pauseMillis) {
         this.endpoints = endpoints;
         this.timeout = timeout;
+        this.pauseMillis = pauseMillis;
     }
 
     Calls withTimeout(Duration other) {
-        return new Calls(endpoints, other);
+        return new Calls(endpoints, other, pauseMillis);
     }
 
     Endpoints endpoints() {
@@ -150,7 +160,7 @@ final class Calls {
         }
 
         private void failed(Status status, boolean sent) {
-            long backoff = Retries.pauseMillis(made / ATTEMPTS_A_BACKOFF);
+            long backoff = pauseMillis.applyAsLong(made / ATTEMPTS_A_BACKOFF);
             boolean timeIsLeft =
                     deadlineNanos - System.nanoTime() > TimeUnit.MILLISECONDS.toNanos(backoff);
             boolean again =

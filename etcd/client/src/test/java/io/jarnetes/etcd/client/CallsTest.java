@@ -18,6 +18,7 @@ import io.jarnetes.etcd.proto.etcdserverpb.PutResponse;
 import io.jarnetes.etcd.proto.etcdserverpb.RangeResponse;
 import io.jarnetes.etcd.proto.mvccpb.KeyValue;
 import io.jarnetes.etcd.rpc.wire.Code;
+import io.jarnetes.etcd.rpc.wire.Retries;
 import io.jarnetes.tests.support.TestPorts;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -302,7 +303,9 @@ class CallsTest {
     void theErrorNamesAMemberThatRefusesConnections() {
         int port = TestPorts.take(1).getFirst();
         try (EtcdClient lost = clientOf(URI.create("http://127.0.0.1:" + port))) {
-            assertThat(failure(lost.kv().get(A)))
+            // All attempts are made, but the pauses between them don't grow.
+            Calls calls = new Calls(lost.calls().endpoints(), MINUTE, _ -> Retries.pauseMillis(0));
+            assertThat(failure(new KvClient(calls).get(A)))
                     .hasMessageStartingWith("can't connect to etcd at 127.0.0.1:" + port);
         }
     }
