@@ -143,6 +143,13 @@ final class TestMember implements PeerRaft, AutoCloseable {
 
     /** Only this starts an election, so a leader stays however slow the machine is. */
     void becomeLeader() {
+        call(() -> {
+            // A member can't campaign before it has applied the first configuration.
+            drive();
+            node.campaign();
+            return 0;
+        });
+        // If the votes are lost, the election time-out repeats the campaign.
         mayCampaign = true;
         Eventually.until("a leader", () -> TestCluster.isLeader(this));
         mayCampaign = false;
