@@ -240,8 +240,9 @@ class GrpcConnectionTest {
 
     @Test
     void aSilentClientIsPingedAndThenGivenUp() throws Exception {
+        // The ping must not come before the settings are exchanged. No answer is ever on its way.
         GrpcLimits limits =
-                EchoServer.LIMITS.withKeepAlive(Duration.ofSeconds(1), Duration.ofSeconds(1));
+                EchoServer.LIMITS.withKeepAlive(Duration.ofSeconds(1), Duration.ofMillis(10));
         try (EchoServer impatient = new EchoServer(limits);
                 RawClient silent = new RawClient(impatient.port)) {
             assertThat(silent.read()).isEqualTo("PING 0");
