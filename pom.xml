@@ -168,7 +168,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- The second tier: every test with a tag. hack/test gets the programs that they need. -->
+      <!-- Tests with tags, which -Dgroups chooses. hack/test gets the programs that they need. -->
       <id>integration</id>
       <properties>
         <groups>any()</groups>
@@ -185,6 +185,40 @@
             <artifactId>maven-failsafe-plugin</artifactId>
           </plugin>
         </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- For hack/test, which builds once, and then calls Maven again for each part of the tests. -->
+      <id>built</id>
+      <properties>
+        <enforcer.skip>true</enforcer.skip>
+        <exec.skip>true</exec.skip>
+        <protobuf.skip>true</protobuf.skip>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-resources-plugin</artifactId>
+              <configuration>
+                <skip>true</skip>
+              </configuration>
+            </plugin>
+            <plugin>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <skipMain>true</skipMain>
+                <skip>true</skip>
+              </configuration>
+            </plugin>
+            <plugin>
+              <artifactId>maven-shade-plugin</artifactId>
+              <configuration>
+                <skip>true</skip>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
       </build>
     </profile>
     <profile>
@@ -230,11 +264,10 @@
     <test.tuning/>
     <!-- Most tests end before a better compiler pays; whole simulations don't. -->
     <test.tiers>1</test.tiers>
-    <!-- The first tier. Tests with random inputs are in both tiers, with different seeds. -->
+    <!-- The quick tests. Those with random inputs are also in the suite jdk, with more seeds. -->
     <groups>none() | random</groups>
-    <!-- How many JVMs run the tests of one module. Those whose tests mostly wait take long.forks. -->
+    <!-- How many JVMs run the tests of one module. Those whose tests mostly wait take two. -->
     <test.forks>1</test.forks>
-    <long.forks>2</long.forks>
     <!--
       A test that hangs fails by its name, and the others go on. The tests of testing have no
       logger, and needn't be told so.
@@ -768,7 +801,7 @@
             <argLine>@{argLine} ${test.jvm}</argLine>
             <excludedEnvironmentVariables>${test.withoutVariables}</excludedEnvironmentVariables>
             <forkCount>${test.forks}</forkCount>
-            <!-- A complete run of the scenarios takes over an hour in one module. -->
+            <!-- A long suite takes over an hour in one module. -->
             <forkedProcessTimeoutInSeconds>14400</forkedProcessTimeoutInSeconds>
             <includes>
               <include>**/*Test.java</include>

@@ -12,7 +12,7 @@
   <artifactId>apiserver-server</artifactId>
 
   <properties>
-    <test.forks>${long.forks}</test.forks>
+    <test.forks>2</test.forks>
   </properties>
 
   <dependencies>

@@ -12,10 +12,6 @@
   <artifactId>tests-etcd</artifactId>
   <description>Our etcd, etcdctl and etcdutl beside upstream's.</description>
 
-  <properties>
-    <test.forks>${long.forks}</test.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.jarnetes</groupId>

@@ -19,20 +19,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <profiles>
-    <profile>
-      <id>integration</id>
-      <!-- JavaProjectsTest builds the library for Java tests again, so nobody may be using that. -->
-      <dependencies>
-        <dependency>
-          <groupId>io.jarnetes</groupId>
-          <artifactId>testing</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

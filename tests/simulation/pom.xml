@@ -36,7 +36,7 @@
     <profile>
       <id>integration</id>
       <properties>
-        <!-- The first tier's few runs end before the optimising compiler pays. -->
+        <!-- The quick tests' few runs end before the optimising compiler pays. -->
         <test.tiers>4</test.tiers>
       </properties>
     </profile>

@@ -14,10 +14,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Files that file managers leave in our folders change nothing. */
+@Tag("slow")
+@Tag("integration")
 class ClutterTest {
     @TempDir Path dir;
 

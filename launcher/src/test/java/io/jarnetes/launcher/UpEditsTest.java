@@ -46,6 +46,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -54,6 +55,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Plays {@link EditTable} on static Pods, and compares with a real kubelet's recorded answers. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the edits put paths into YAML without quotes")
 @SuppressWarnings("NullAway.Init") // set before each test
+@Tag("slow")
 class UpEditsTest {
 
     private static final String ETCD = "etcd-1";

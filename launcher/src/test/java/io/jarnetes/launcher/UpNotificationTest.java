@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -24,6 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
  * that.
  */
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64", disabledReason = "needs epoll")
+@Tag("slow")
+@Tag("integration")
 class UpNotificationTest {
 
     @TempDir Path dir;

@@ -24,7 +24,7 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
  * Extensions above our annotation. They need a real launcher, because the test kit has no
  * listeners.
  */
-@Tag("e2e")
+@Tag("packages")
 class AnnotationOrderTest {
 
     private static volatile String seen = "";

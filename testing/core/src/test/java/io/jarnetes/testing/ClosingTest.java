@@ -10,7 +10,7 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 
 /** Closes the client of a cluster with one user. {@link ParametersCase} has a shared cluster. */
-@Tag("e2e")
+@Tag("packages")
 @JarnetesTest(exclusive = true)
 class ClosingTest {
 

@@ -52,7 +52,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Resets, snapshots and waiting, without JUnit's extension. */
-@Tag("e2e")
+@Tag("packages")
+@Tag("integration")
 @SuppressWarnings("NullAway.Init") // set before all tests
 class ClusterTest {
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests choose the components and their flags. */
-@Tag("e2e")
+@Tag("packages")
 class ComponentsTest {
 
     @TempDir Path dir;

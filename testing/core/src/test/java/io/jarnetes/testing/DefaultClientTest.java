@@ -42,7 +42,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
  * Runs test classes in a JVM whose developer has a cluster: a decoy, which is a listener on
  * loopback that must get no connection.
  */
-@Tag("e2e")
+@Tag("packages")
 class DefaultClientTest {
 
     private static final String DECOY =

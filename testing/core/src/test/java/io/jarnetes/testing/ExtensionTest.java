@@ -27,7 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** Checks the features of {@link JarnetesTest} by running test classes as a user's build would. */
-@Tag("e2e")
+@Tag("packages")
+@Tag("integration")
 class ExtensionTest {
 
     /** What the inner tests have observed. */

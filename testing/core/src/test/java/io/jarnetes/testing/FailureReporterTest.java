@@ -32,7 +32,8 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 import org.opentest4j.TestAbortedException;
 
 /** Runs tests that fail, and reads what they print. */
-@Tag("e2e")
+@Tag("packages")
+@Tag("integration")
 class FailureReporterTest {
 
     private static final String HEADING = "jarnetes: the cluster when ";

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** Compiles and runs the first example of the guide exactly as it is printed there. */
-@Tag("e2e")
+@Tag("packages")
+@Tag("integration")
 class FirstExampleTest {
 
     private static final Pattern EXAMPLE =

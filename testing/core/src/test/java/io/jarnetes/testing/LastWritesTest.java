@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A wait for a write that never comes would last an hour, and fail by the class's time limit. */
-@Tag("e2e")
+@Tag("packages")
 @Timeout(600)
 class LastWritesTest {
 

@@ -26,7 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("e2e")
+@Tag("packages")
+@Tag("integration")
 class ManifestsTest {
 
     private static final JarnetesCluster CLUSTER = JarnetesCluster.builder().apiOnly().start();

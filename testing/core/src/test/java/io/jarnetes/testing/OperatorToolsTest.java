@@ -42,7 +42,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.condition.OS;
 
 /** ServiceAccount clients, redirected webhooks and faults. They share a cluster to save time. */
-@Tag("e2e")
+@Tag("packages")
+@Tag("integration")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @SuppressWarnings("NullAway.Init") // set before all tests
 class OperatorToolsTest {

@@ -32,7 +32,7 @@ import org.junit.platform.testkit.engine.EngineExecutionResults;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** Runs classes whose other extensions create clients before ours is called. */
-@Tag("e2e")
+@Tag("packages")
 class OtherExtensionsTest {
 
     private static final List<KubernetesClient> CLIENTS = new CopyOnWriteArrayList<>();

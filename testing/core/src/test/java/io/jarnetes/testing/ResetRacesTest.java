@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the built-in controllers do while a reset runs doesn't outlast it. */
-@Tag("e2e")
+@Tag("packages")
 @JarnetesTest(exclusive = true)
 @SuppressWarnings("NullAway.Init") // set before each test
 class ResetRacesTest {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-@Tag("e2e")
+@Tag("packages")
 @Isolated
 class VersionPropertyTest {
 

@@ -34,7 +34,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("e2e")
+@Tag("packages")
+@Tag("integration")
 class WaitingTest {
 
     private static final JarnetesCluster CLUSTER =

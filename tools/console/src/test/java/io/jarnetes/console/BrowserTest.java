@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.jarnetes.tests.support.Tools;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,10 +25,9 @@ import org.w3c.dom.NodeList;
  * Runs the tests of {@code src/test/browser} with Node.js, and reports each as a test of JUnit.
  *
  * <p>Chromium aborts its requests, even on loopback, when Docker adds or removes a network
- * interface. All tests with containers depend on this module, so Maven starts them afterwards.
+ * interface. So don't run this suite beside one with containers.
  */
 @Tag("console")
-@LongTest
 class BrowserTest {
 
     private static final String NODE =

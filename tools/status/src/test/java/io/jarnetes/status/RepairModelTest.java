@@ -16,6 +16,7 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.condition.OS;
  * reads them from files.
  */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the model has Unix paths")
+@Tag("random")
 class RepairModelTest {
 
     private static final int SEEDS = 2000;
@@ -39,7 +41,7 @@ class RepairModelTest {
 
     @Test
     void followingTheAdviceLosesNothing() {
-        Seeds.block("repairs", SEEDS, 5 * SEEDS).forEach(this::play);
+        Seeds.range(SEEDS, 5 * SEEDS).forEach(this::play);
     }
 
     void play(long seed) {

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * ReplacedFilesTest} has the other files.
  */
 @Tag("slow")
+@Tag("integration")
 class AtomicChangesTest {
 
     private static final String ADMISSION = "/apis/admissionregistration.k8s.io/v1/";
@@ -95,7 +96,7 @@ class AtomicChangesTest {
 
     @TestFactory
     Stream<DynamicTest> requestsGetTheOldAnswerOrTheNew() {
-        return Seeds.slow(
+        return Seeds.of(
                 10,
                 seed ->
                         assertDoesNotThrow(() -> {

@@ -54,6 +54,7 @@ import tools.jackson.databind.json.JsonMapper;
  * correct both.
  */
 @Tag("slow")
+@Tag("integration")
 class RefusedWritesTest {
 
     private static final String BUDGETS = "/apis/policy/v1/namespaces/t/poddisruptionbudgets";
@@ -123,7 +124,7 @@ class RefusedWritesTest {
 
     @TestFactory
     Stream<DynamicTest> aRefusedWriteLeavesNothingBehind() {
-        return Seeds.slow(
+        return Seeds.of(
                 10,
                 seed -> {
                     Random random = new Random(new Random(seed).nextLong());

@@ -46,6 +46,7 @@ import tools.jackson.databind.node.ObjectNode;
  * storage format, and a round has every built-in resource.
  */
 @Tag("slow")
+@Tag("integration")
 class WritesAreReadableTest {
     private static final Schema SCHEMA = Schema.builtIn();
     private static final List<ResourceDefinition> VERSIONS =
@@ -88,7 +89,7 @@ class WritesAreReadableTest {
 
     @TestFactory
     Stream<DynamicTest> rounds() {
-        return Seeds.slowBlocks("writes", ROUND, 1000)
+        return Seeds.range(ROUND, 1000)
                 .boxed()
                 .gather(Gatherers.windowFixed(ROUND))
                 .map(seeds ->

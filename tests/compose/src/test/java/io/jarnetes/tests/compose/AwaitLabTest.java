@@ -21,7 +21,7 @@ import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.images.builder.Transferable;
 
 /** The tools' shell waits while its lab starts, and only then. */
-@Tag("containers")
+@Tag("labs")
 class AwaitLabTest {
 
     private static final Path DATA = Checkout.path("tests/compose/src/test/testdata/await-lab");

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.tests.support.TestPorts;
 import io.jarnetes.tests.support.Tools;
 import io.jarnetes.tests.support.labs.Containers;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,8 +23,7 @@ import org.testcontainers.containers.BindMode;
  * runs the commands of a workshop on them. {@code hack/test} builds the image and provides a Docker
  * engine.
  */
-@Tag("containers")
-@LongTest
+@Tag("labs")
 class ComposeTest {
 
     private static final List<String> MEMBERS =

@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.net.client.UrlClient;
 import io.jarnetes.tests.support.Eventually;
-import io.jarnetes.tests.support.Seeds;
 import io.jarnetes.tests.support.TestPorts;
 import io.jarnetes.tests.support.Tools;
 import io.jarnetes.tests.support.labs.Student;
 import io.jarnetes.tests.support.labs.WorkshopPorts;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -32,8 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * An ordinary user with a fresh clone types {@code docker compose up}, and then what the lab's last
  * lines say.
  */
-@Tag("containers")
-@LongTest
+@Tag("labs")
 @SuppressWarnings("NullAway.Init") // set before all tests
 class FirstStartTest {
 
@@ -119,6 +116,7 @@ class FirstStartTest {
     }
 
     @Test
+    @Tag("integration")
     void atTheTopItBuildsTheImageAndStartsTheControlPlane() {
         student.ok("docker rmi --no-prune jarnetes");
         assertThat(student.ok(UP_IN_THE_FOREGROUND.formatted(LAST_LINE)))
@@ -273,14 +271,11 @@ class FirstStartTest {
     }
 
     static Stream<Named<Runnable>> otherLabs() {
-        return Seeds.pick(
-                "labs",
-                1,
-                Stream.<Named<Runnable>>of(
-                        Named.of("TLS", FirstStartTest::withTls),
-                        Named.of("static Pods", FirstStartTest::theExamsRestore),
-                        Named.of("control plane", FirstStartTest::theControlPlaneOnItsCluster),
-                        Named.of("workshop", FirstStartTest::theWorkshopsFolders)));
+        return Stream.<Named<Runnable>>of(
+                Named.of("TLS", FirstStartTest::withTls),
+                Named.of("static Pods", FirstStartTest::theExamsRestore),
+                Named.of("control plane", FirstStartTest::theControlPlaneOnItsCluster),
+                Named.of("workshop", FirstStartTest::theWorkshopsFolders));
     }
 
     @ParameterizedTest

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.testcontainers.containers.GenericContainer;
 
 /** The ways through the image's scripts that the lessons don't take. */
-@Tag("containers")
+@Tag("labs")
 class ImageScriptsTest {
 
     private static String inTheImage(String script) {

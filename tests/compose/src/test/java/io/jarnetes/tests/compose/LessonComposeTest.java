@@ -2,11 +2,11 @@ package io.jarnetes.tests.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.tests.support.CaseTest;
+import io.jarnetes.tests.support.Cases;
 import io.jarnetes.tests.support.labs.Lesson;
 import io.jarnetes.tests.support.labs.LessonShell;
 import io.jarnetes.tests.support.labs.Student;
-import io.jarnetes.tests.support.scenarios.ScenarioTest;
-import io.jarnetes.tests.support.scenarios.Scenarios;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * in one clone. {@code LessonPlayTest} runs them without Docker, and the same commands must print
  * the same.
  */
-@Tag("containers")
+@Tag("labs")
 @SuppressWarnings("NullAway.Init") // set before all tests
 class LessonComposeTest {
 
@@ -66,14 +66,14 @@ class LessonComposeTest {
     }
 
     static Stream<Named<Path>> withTheHostsTools() throws IOException {
-        return Scenarios.choose("lessons-on-compose", Lesson.withoutWorkers());
+        return Cases.of(Lesson.withoutWorkers());
     }
 
     static Stream<Named<Path>> inTheToolsShell() throws IOException {
-        return Scenarios.choose("lessons-in-the-shell", Lesson.withoutWorkers());
+        return Cases.of(Lesson.withoutWorkers());
     }
 
-    @ScenarioTest
+    @CaseTest
     @MethodSource
     void withTheHostsTools(Path page) throws IOException {
         List<Lesson.Step> steps = Lesson.read(page).stepsWithContainers();
@@ -87,7 +87,7 @@ class LessonComposeTest {
         }
     }
 
-    @ScenarioTest
+    @CaseTest
     @MethodSource
     void inTheToolsShell(Path page) throws IOException {
         try {

@@ -3,15 +3,14 @@ package io.jarnetes.tests.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.model.HealthCheck;
+import io.jarnetes.tests.support.CaseTest;
+import io.jarnetes.tests.support.Cases;
 import io.jarnetes.tests.support.UpstreamPrograms;
 import io.jarnetes.tests.support.labs.Containers;
 import io.jarnetes.tests.support.labs.LessonShell;
 import io.jarnetes.tests.support.labs.SeedPlayer;
 import io.jarnetes.tests.support.labs.TypedShell;
 import io.jarnetes.tests.support.labs.WorkshopPorts;
-import io.jarnetes.tests.support.scenarios.Scenario;
-import io.jarnetes.tests.support.scenarios.ScenarioTest;
-import io.jarnetes.tests.support.scenarios.Scenarios;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +31,7 @@ import org.testcontainers.containers.GenericContainer;
  * {@code compose/}: their output must match upstream's. Of etcdctl's longer texts, only the
  * beginning is compared here, because {@code LabTranscriptTest} compares them completely.
  */
-@Tag("containers")
+@Tag("labs")
 class SeedsTest {
 
     /** Leaves out the data that a user's own runs of the labs have created. */
@@ -63,18 +62,15 @@ class SeedsTest {
     @TempDir static Path dir;
 
     static Stream<Named<String>> textsWithLabs() {
-        String file = "tests/compose/src/test/testdata/seeds/%s.txt";
-        return Scenarios.choose(
-                "tutorials",
-                Stream.of("workshop", "accidents", "upstream")
-                        .map(name -> Scenario.in(file.formatted(name), name, name)));
+        return Cases.of(
+                Stream.of("workshop", "accidents", "upstream").map(name -> Named.of(name, name)));
     }
 
     /**
      * The labs publish ports on the host. The texts' own ports may be taken, so others replace
      * them.
      */
-    @ScenarioTest
+    @CaseTest
     @MethodSource("textsWithLabs")
     void onThisMachine(String name) throws IOException {
         Path labs = Files.createDirectories(dir.resolve(name));

@@ -2,14 +2,13 @@ package io.jarnetes.tests.lessons;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.tests.support.CaseTest;
+import io.jarnetes.tests.support.Cases;
 import io.jarnetes.tests.support.Checkout;
 import io.jarnetes.tests.support.UpstreamPrograms;
 import io.jarnetes.tests.support.labs.Guide;
 import io.jarnetes.tests.support.labs.Lesson;
 import io.jarnetes.tests.support.labs.LessonShell;
-import io.jarnetes.tests.support.scenarios.Scenario;
-import io.jarnetes.tests.support.scenarios.ScenarioTest;
-import io.jarnetes.tests.support.scenarios.Scenarios;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Types the commands of a guide into one shell, in the page's order and on the default ports. Their
  * output must match the page. {@code -Drewrite=true} replaces the outputs that don't match.
  */
-@Tag("lessons")
+@Tag("labs")
 class GuidePlayTest {
 
     private static final String HOME_ON_THE_PAGES = "/home/you";
@@ -72,17 +71,29 @@ class GuidePlayTest {
         LessonShell.install(programs);
     }
 
+    static Stream<Named<Guide>> readme() {
+        return Cases.of(Stream.of(named(Guide.README)));
+    }
+
     static Stream<Named<Guide>> guides() {
-        return Scenarios.choose(
-                "guides", GuideCoverageTest.GUIDES.stream().map(GuidePlayTest::scenario));
+        return Cases.of(
+                GuideCoverageTest.GUIDES.stream()
+                        .filter(guide -> !guide.equals(Guide.README))
+                        .map(GuidePlayTest::named));
     }
 
-    private static Scenario<Guide> scenario(Guide guide) {
-        String path = Checkout.root().relativize(guide.file()).toString();
-        return Scenario.in(path, guide.file().getFileName().toString().replace(".md", ""), guide);
+    private static Named<Guide> named(Guide guide) {
+        return Named.of(guide.file().getFileName().toString().replace(".md", ""), guide);
     }
 
-    @ScenarioTest
+    @CaseTest
+    @Tag("integration")
+    @MethodSource("readme")
+    void printsWhatTheReadmeShows(Guide readme, @TempDir Path home) throws IOException {
+        printsWhatThePageShows(readme, home);
+    }
+
+    @CaseTest
     @MethodSource("guides")
     void printsWhatThePageShows(Guide guide, @TempDir Path home) throws IOException {
         Lesson page = Lesson.read(guide.file());

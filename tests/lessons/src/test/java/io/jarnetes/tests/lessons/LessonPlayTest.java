@@ -2,10 +2,10 @@ package io.jarnetes.tests.lessons;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.tests.support.CaseTest;
+import io.jarnetes.tests.support.Cases;
 import io.jarnetes.tests.support.labs.Lesson;
 import io.jarnetes.tests.support.labs.LessonShell;
-import io.jarnetes.tests.support.scenarios.ScenarioTest;
-import io.jarnetes.tests.support.scenarios.Scenarios;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * reader would type them. Their output must match the page. {@code -Drewrite=true} writes it into
  * the pages of all languages.
  */
-@Tag("lessons")
+@Tag("labs")
 public class LessonPlayTest {
 
     private static final boolean REWRITE = Boolean.getBoolean("rewrite");
@@ -60,10 +60,10 @@ public class LessonPlayTest {
     }
 
     static Stream<Named<Path>> pages() throws IOException {
-        return Scenarios.choose("lessons", Lesson.withoutWorkers());
+        return Cases.of(Lesson.withoutWorkers());
     }
 
-    @ScenarioTest
+    @CaseTest
     @MethodSource("pages")
     void printsWhatThePageShows(Path page) throws IOException {
         Lesson lesson = Lesson.read(page);

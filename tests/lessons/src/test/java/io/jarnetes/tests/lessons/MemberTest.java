@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the lessons' script {@code member} does without Docker when a student slips. */
-@Tag("lessons")
+@Tag("labs")
 class MemberTest {
 
     @TempDir static Path programs;

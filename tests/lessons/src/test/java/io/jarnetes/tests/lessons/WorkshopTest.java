@@ -17,7 +17,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a workshop tries beyond the README's lab, with upstream's kubectl and etcdctl. */
-@Tag("lessons")
+@Tag("labs")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @SuppressWarnings("NullAway.Init") // set before all tests
 class WorkshopTest {

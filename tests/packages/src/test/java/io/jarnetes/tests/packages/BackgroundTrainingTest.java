@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.tests.support.Checkout;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Tools;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,8 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The training that runs beside a server. A script named {@code nice} stands in for the JVMs that
  * are trained, which at the lowest priority would have to wait for all other tests.
  */
-@Tag("scripts")
-@LongTest
+@Tag("packages")
 @EnabledOnOs(OS.LINUX)
 @EnabledOnJre(value = JRE.JAVA_25, disabledReason = "the script would fail the trial of other JVMs")
 class BackgroundTrainingTest {

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** How {@code hack/conformance} selects and counts specs, and what it refuses. No cluster runs. */
-@Tag("scripts")
+@Tag("packages")
 class ConformanceRunTest {
 
     private static final Path HACK = Checkout.path("hack");

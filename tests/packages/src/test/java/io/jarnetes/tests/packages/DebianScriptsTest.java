@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The units of the Debian package, and its scripts, which work on a folder in the place of /. */
-@Tag("scripts")
+@Tag("packages")
 class DebianScriptsTest {
 
     private static final Path DEBIAN = Checkout.path("launcher/src/debian");

@@ -5,20 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.tests.support.Checkout;
 import io.jarnetes.tests.support.Tools;
 import io.jarnetes.tests.support.UpstreamPrograms;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Runs the Go suite in {@code tests/tools/envtest} on the launchers of hack/install.
- *
- * <p>After changing the suite, delete {@code .cache/peers/envtest}.
- */
-@Tag("scripts")
-@LongTest
+/** Runs the Go suite in {@code tests/tools/envtest} on the launchers of hack/install. */
+@Tag("packages")
 class EnvtestTest {
 
     @Test

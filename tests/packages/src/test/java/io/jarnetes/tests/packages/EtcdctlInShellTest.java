@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** etcdctl as a process of its own, started by a launcher: pipes, bytes, variables and signals. */
-@Tag("scripts")
+@Tag("packages")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EtcdctlInShellTest {
 

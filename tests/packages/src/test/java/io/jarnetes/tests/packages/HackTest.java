@@ -10,12 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The scripts in {@code hack/}, run on an existing build. */
-@Tag("scripts")
+@Tag("packages")
+@Tag("integration")
 class HackTest {
 
     private static final Path HACK = Checkout.path("hack");
@@ -163,6 +165,15 @@ class HackTest {
         assertThat(classes).doesNotExist();
         Files.delete(source);
         assertThat(tools.ok(build)).contains("the sources have changed");
+    }
+
+    @Test
+    void theTestsOfTheLabsCountAsSourcesButNotTheLabsData() throws IOException {
+        for (String folder : List.of("compose", "tests/compose")) {
+            Files.createFile(Files.createDirectories(dir.resolve(folder)).resolve("pom.xml"));
+        }
+        assertThat(tools.ok("top=%s; . %s/lib/build; find_sources -print".formatted(dir, HACK)))
+                .isEqualTo("./tests/compose/pom.xml\n");
     }
 
     @Test

@@ -2,11 +2,9 @@ package io.jarnetes.tests.packages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.tests.support.Seeds;
+import io.jarnetes.tests.support.CaseTest;
+import io.jarnetes.tests.support.Cases;
 import io.jarnetes.tests.support.Tools;
-import io.jarnetes.tests.support.scenarios.Scenario;
-import io.jarnetes.tests.support.scenarios.ScenarioTest;
-import io.jarnetes.tests.support.scenarios.Scenarios;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,9 +26,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  *
  * <p>It builds the projects in {@code testing/examples}, which aren't modules. It also resolves
  * projects with and without testing-core and compares their versions, and runs the guide's project
- * beside Testcontainers, jetcd and Mockito. Only the guide's first project is built in every run;
- * the others are scenarios. The seed picks a part to remove from the operator, whose tests must
- * then fail, and a version conflict, which the printed advice must cure.
+ * beside Testcontainers, jetcd and Mockito. CI builds only the guide's first project. The
+ * operator's tests must fail when a part of it is removed, and the printed advice must cure a
+ * version conflict.
  */
 @Tag("packages")
 class JavaProjectsTest {
@@ -77,19 +75,18 @@ class JavaProjectsTest {
     }
 
     static Stream<Named<Executable>> builds() throws IOException {
-        return Scenarios.choose(
-                "java-projects",
+        return Cases.of(
                 Stream.of(
-                        build(
+                        Named.of(
                                 "spring-boot",
                                 JavaProjectsTest::springBootPassesWithTheRuntimesClassifier),
                         build("quarkus", classOrders(), JavaProjectsTest::quarkusPasses),
-                        build("operator", JavaProjectsTest::theOperatorPasses),
+                        Named.of("operator", JavaProjectsTest::theOperatorPasses),
                         build(
                                 "damaged-operator",
                                 damage(),
                                 JavaProjectsTest::aDamagedOperatorFails),
-                        build(
+                        Named.of(
                                 "other-libraries",
                                 JavaProjectsTest::theDefaultsWorkBesideOtherLibraries),
                         build(
@@ -102,17 +99,9 @@ class JavaProjectsTest {
                                 JavaProjectsTest::aConflictNamesTheArtifactThatCuresIt)));
     }
 
-    private static Scenario<Executable> build(String name, Executable steps) {
-        return new Scenario<>(
-                name,
-                steps,
-                changes ->
-                        changes.touch(JavaProjectsTest.class) || changes.touch("testing/examples"));
-    }
-
-    private static <T> Scenario<Executable> build(
+    private static <T> Named<Executable> build(
             String name, Stream<T> variants, ThrowingConsumer<T> steps) {
-        return build(
+        return Named.of(
                 name,
                 () -> {
                     for (T variant : variants.toList()) {
@@ -121,7 +110,7 @@ class JavaProjectsTest {
                 });
     }
 
-    @ScenarioTest
+    @CaseTest
     @MethodSource
     void builds(Executable steps) throws Throwable {
         steps.execute();
@@ -135,6 +124,7 @@ class JavaProjectsTest {
     }
 
     @Test
+    @Tag("integration")
     void everyPomStandsAlone() {
         assertThat(projects.shell("ls packed/io/jarnetes/*/*/*.pom").lines())
                 .allSatisfy(pom ->
@@ -158,6 +148,7 @@ class JavaProjectsTest {
     }
 
     @Test
+    @Tag("integration")
     void aProjectNeedsOneDependencyForItsTests() throws IOException {
         assertThat(unpackedBy(1, projects.first())).contains("java", "jarnetes.aot");
     }
@@ -171,7 +162,7 @@ class JavaProjectsTest {
     }
 
     private static Stream<String> classOrders() {
-        return Seeds.pick("Quarkus's classes", 1, Stream.of("alphabetical", "reversealphabetical"));
+        return Stream.of("alphabetical", "reversealphabetical");
     }
 
     /** The classes differ in the order of their annotations; the first starts the application. */
@@ -198,28 +189,25 @@ class JavaProjectsTest {
     private static Stream<Damage> damage() throws IOException {
         // The report's last line is the denied request.
         String denied = outputsInTheGuide().getLast().lines().toList().getLast();
-        return Seeds.pick(
-                "damaged operators",
-                1,
-                Stream.of(
-                        new Damage(
-                                "src/main/java/example/WebsiteReconciler.java",
-                                "(?s)@Workflow.*?(public.*?context\\) \\{).*",
-                                "$1 return UpdateControl.noUpdate(); }}",
-                                "deploysAWebsite",
-                                "Website \\S*shop.* no status"),
-                        new Damage(
-                                "deploy/2-rbac.yaml",
-                                ".*\\[deployments].*",
-                                "",
-                                "deploysAWebsite",
-                                Pattern.quote(denied)),
-                        new Damage(
-                                "deploy/4-webhook.yaml",
-                                "(?s)webhooks:.*",
-                                "",
-                                "refusesAReservedName",
-                                "Expecting code to raise a throwable")));
+        return Stream.of(
+                new Damage(
+                        "src/main/java/example/WebsiteReconciler.java",
+                        "(?s)@Workflow.*?(public.*?context\\) \\{).*",
+                        "$1 return UpdateControl.noUpdate(); }}",
+                        "deploysAWebsite",
+                        "Website \\S*shop.* no status"),
+                new Damage(
+                        "deploy/2-rbac.yaml",
+                        ".*\\[deployments].*",
+                        "",
+                        "deploysAWebsite",
+                        Pattern.quote(denied)),
+                new Damage(
+                        "deploy/4-webhook.yaml",
+                        "(?s)webhooks:.*",
+                        "",
+                        "refusesAReservedName",
+                        "Expecting code to raise a throwable"));
     }
 
     private static void aDamagedOperatorFails(Damage damage) throws IOException {
@@ -285,13 +273,10 @@ class JavaProjectsTest {
     }
 
     private static Stream<String> versions() {
-        return Seeds.pick(
-                "users' versions",
-                1,
-                Stream.of(
-                        FABRIC8 + "6.13.5 " + JUNIT + "5.5.2",
-                        FABRIC8 + "6.13.5 " + JUNIT + "5.9.3",
-                        FABRIC8 + "7.9.0 " + JUNIT + "6.1.3"));
+        return Stream.of(
+                FABRIC8 + "6.13.5 " + JUNIT + "5.5.2",
+                FABRIC8 + "6.13.5 " + JUNIT + "5.9.3",
+                FABRIC8 + "7.9.0 " + JUNIT + "6.1.3");
     }
 
     private static void theLibraryRunsWithTheProjectsVersions(String own) throws IOException {
@@ -309,15 +294,10 @@ class JavaProjectsTest {
     record Conflict(String own, String missing) {}
 
     private static Stream<Conflict> conflicts() {
-        return Seeds.pick(
-                "version conflicts",
-                1,
-                Stream.of(
-                        new Conflict(FABRIC8 + "7.9.0", JUNIT + "5.14.4"),
-                        new Conflict(
-                                "org.junit.jupiter:junit-jupiter-api:5.10.2", FABRIC8 + "8.0.0"),
-                        new Conflict(
-                                ANNOTATIONS + "2.17.2", FABRIC8 + "6.13.5 " + JUNIT + "5.14.4")));
+        return Stream.of(
+                new Conflict(FABRIC8 + "7.9.0", JUNIT + "5.14.4"),
+                new Conflict("org.junit.jupiter:junit-jupiter-api:5.10.2", FABRIC8 + "8.0.0"),
+                new Conflict(ANNOTATIONS + "2.17.2", FABRIC8 + "6.13.5 " + JUNIT + "5.14.4"));
     }
 
     private static void aConflictNamesTheArtifactThatCuresIt(Conflict conflict) throws IOException {

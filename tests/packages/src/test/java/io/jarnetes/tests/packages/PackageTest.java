@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.tests.support.Checkout;
 import io.jarnetes.tests.support.Tools;
 import io.jarnetes.tests.support.labs.Guide;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The result of {@code hack/package} runs without an installed Java, from any folder. */
 @Tag("packages")
-@LongTest
 class PackageTest {
 
     @TempDir Path dir;

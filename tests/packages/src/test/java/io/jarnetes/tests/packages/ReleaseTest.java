@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code hack/release}, in a clone with stand-ins for the programs that it calls. */
-@Tag("scripts")
+@Tag("packages")
 class ReleaseTest {
 
     private static final Path HACK = Checkout.path("hack");

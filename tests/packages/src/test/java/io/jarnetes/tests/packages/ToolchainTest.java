@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * How the scripts find or get a JDK and Maven. A copy of them pins a small archive, which a mirror
  * on loopback serves as either. They see only the JDKs and programs in the test's home folder.
  */
-@Tag("scripts")
+@Tag("packages")
 class ToolchainTest {
 
     private static final String NEED_BOTH = "need_maven; echo \"using $JAVA_HOME and $(mvn -v)\"";

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.Device;
 import io.jarnetes.tests.support.UpstreamPrograms;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -17,7 +16,6 @@ import org.testcontainers.containers.GenericContainer;
  * Linux's Java on a Windows drive, as under Docker Desktop. {@code tests/tools/drive} imitates one.
  */
 @Tag("platforms")
-@LongTest
 class WindowsDriveTest {
 
     @Test

@@ -3,7 +3,6 @@ package io.jarnetes.tests.platforms;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.tests.support.UpstreamPrograms;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,14 +20,13 @@ import org.testcontainers.containers.GenericContainer;
 /**
  * Windows' Java, under Wine.
  *
- * <p>The same set-up can run a module's first tier by hand, as docs/reference/platforms.md
+ * <p>The same set-up can run a module's quick tests by hand, as docs/reference/platforms.md
  * describes. {@code hack/lib/peers .cache/peers wine} gets Wine and that Java, which need Debian
  * 13's C library. That Java lacks {@code jdk.naming.dns}, which the tests of SRV records need. It
  * also warns about processor groups, in the output of child processes too. Tests that need OpenSSL
  * or socket files are skipped.
  */
 @Tag("platforms")
-@LongTest
 @SuppressWarnings("NullAway.Init") // set before all tests
 class WineTest {
 

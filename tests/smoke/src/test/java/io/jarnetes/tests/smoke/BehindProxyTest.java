@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -26,6 +27,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The programs with {@code HTTPS_PROXY}, whose proxy only notes what it is asked for. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "env sets the variable")
+@Tag("slow")
+@Tag("integration")
 class BehindProxyTest {
     private static final String WEBHOOK =
             """

@@ -133,7 +133,7 @@ public final class RandomInput {
 
     /** Calls the parser with each input, all on one new thread. The parser may assert more. */
     public void feed(int count, ThrowingConsumer<byte[]> parser) {
-        long[] seeds = Seeds.block(name, count, 10 * count).toArray();
+        long[] seeds = Seeds.range(count, 10 * count).toArray();
         supervise(Thread.ofPlatform().daemon().name(name).start(() -> run(seeds, parser)));
         if (!faults.isEmpty()) {
             List<String> lines = faults.values().stream().map(Throwable::getMessage).toList();

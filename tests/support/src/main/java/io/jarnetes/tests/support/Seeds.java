@@ -1,90 +1,73 @@
 package io.jarnetes.tests.support;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 
 /**
- * The random inputs of a test; they never decide whether it runs. The first tier always begins at
- * seed 1. With {@code -Dsample=SEED}, the {@link Sample} chooses another block of seeds, and {@code
- * -Dsample=all} runs all blocks. {@code -Dseed=N} replays one seed, and {@code -Drounds=N} runs
- * that many from there.
+ * The random inputs of a test; they never decide whether it runs.
+ *
+ * <p>A test names two amounts: {@code few} for {@code hack/test} and CI, which always get the same
+ * inputs, and {@code many} for a long suite. {@code hack/test --long SUITE --seed N} sets {@code
+ * -Dlong.seed=N}, and each N has inputs of its own. Those of 0, the default, include CI's.
+ *
+ * <p>{@code -Dseed=N} replays one seed that a failure has printed, and {@code -Drounds=N} runs that
+ * many from there.
  */
 public final class Seeds {
 
-    private static final int BLOCKS = 5;
+    private static final String LONG_SEED = "long.seed";
+
+    /** How many times more seeds a long suite runs, if the test doesn't say. */
+    private static final int LONG_FACTOR = 5;
 
     private Seeds() {}
 
-    /** {@code count} tests, each with its seed in its name. */
-    public static Stream<DynamicTest> of(int count, LongConsumer test) {
-        return of("models", count, BLOCKS * count, test);
+    /** A test for each seed, with the seed in its name. */
+    public static Stream<DynamicTest> of(int few, LongConsumer test) {
+        return of(few, LONG_FACTOR * few, test);
     }
 
-    /** A test for each seed of {@link #block}. */
-    public static Stream<DynamicTest> of(String name, int count, int all, LongConsumer test) {
-        return tests(block(name, count, all), test);
+    /** A test for each seed of {@link #range}. */
+    public static Stream<DynamicTest> of(int few, int many, LongConsumer test) {
+        return range(few, many)
+                .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> test.accept(seed)));
     }
 
-    /** A test for each seed of {@link #slowBlocks}. */
-    public static Stream<DynamicTest> slow(int count, LongConsumer test) {
-        return tests(slowBlocks("models", count, BLOCKS * count), test);
-    }
-
-    /**
-     * The first block of seeds, and the sample's. For tests with the tag {@code slow}, whose first
-     * block the first tier doesn't run.
-     */
-    public static LongStream slowBlocks(String name, int count, int all) {
-        LongStream chosen = block(name, count, all);
-        return Long.getLong("seed") != null
-                ? chosen
-                : LongStream.concat(LongStream.rangeClosed(1, count), chosen).distinct();
-    }
-
-    private static Stream<DynamicTest> tests(LongStream seeds, LongConsumer test) {
-        return seeds.mapToObj(
-                seed -> DynamicTest.dynamicTest("seed " + seed, () -> test.accept(seed)));
+    /** Consecutive seeds. They begin at 1, unless a long suite was given another seed. */
+    public static LongStream range(int few, int many) {
+        Long replayed = Long.getLong("seed");
+        long first = replayed == null ? 1 + Long.getLong(LONG_SEED, 0) * many : replayed;
+        int count = Integer.getInteger("rounds", replayed == null ? rounds(few, many) : 1);
+        return LongStream.range(first, first + count);
     }
 
     /**
-     * {@code count} consecutive seeds out of 1 to {@code all}.
-     *
-     * @param name makes this choice independent of others
+     * A few of a test's inputs, such as versions of etcd, in their order. They are always the same
+     * ones, and a long suite gets all.
      */
-    public static LongStream block(String name, int count, int all) {
-        Long given = Long.getLong("seed");
-        int rounds = Integer.getInteger("rounds", given == null ? rounds(name, count, all) : 1);
-        long first =
-                given == null
-                        ? 1 + (long) count * Sample.choice(Sample.seed(), name, all / count)
-                        : given;
-        return LongStream.range(first, first + rounds);
-    }
-
-    /**
-     * At most {@code size} of a test's inputs, such as versions of etcd, in their order.
-     *
-     * @param name makes this choice independent of others
-     */
-    public static <T> Stream<T> pick(String name, int size, Stream<T> inputs) {
+    public static <T> Stream<T> some(int few, Stream<T> inputs) {
         List<T> all = inputs.toList();
-        return Sample.of(Sample.seed(), name, rounds(name, size, all.size()), all).stream();
+        // Inputs are often combinations, of which the first ones would all be alike.
+        List<Integer> places = new ArrayList<>(IntStream.range(0, all.size()).boxed().toList());
+        Collections.shuffle(places, new Random(0));
+        return places.stream().limit(rounds(few, all.size())).sorted().map(all::get);
     }
 
-    /** How many rounds a test runs: {@code usual}, unless the sample is {@code all}. */
-    public static int rounds(String name, int usual, int all) {
-        int rounds = Sample.seed().equals(Sample.ALL) ? all : Math.min(usual, all);
-        RunFile.LEFT_OUT.add((all - rounds) + " " + name);
-        return rounds;
+    public static int rounds(int few, int many) {
+        return System.getProperty(LONG_SEED) == null ? few : many;
     }
 
-    /** Runs once, with any seed that the sample chooses. A failure names the seed. */
+    /** Runs once, with the seed of the long suite, or else with 0. A failure names the seed. */
     public static void run(ThrowingConsumer<Long> test) {
-        long seed = Long.getLong("seed", Sample.choice(Sample.seed(), "run", Integer.MAX_VALUE));
+        long seed = Long.getLong("seed", Long.getLong(LONG_SEED, 0));
         try {
             test.accept(seed);
         } catch (Throwable e) {

@@ -4,8 +4,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Upstream's programs, in the versions that {@code hack/lib/peers} pins. They are in {@code
- * .cache/peers}, unless the environment variable {@code JARNETES_PEERS} names another folder.
+ * Upstream's programs, in the versions that {@code hack/lib/peers} pins. Links to them are in
+ * {@code .cache/peers}, unless the environment variable {@code JARNETES_PEERS} names another
+ * folder.
  */
 public final class UpstreamPrograms {
 

@@ -6,11 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.jarnetes.cluster.workers.Addon;
+import io.jarnetes.tests.support.CaseTest;
+import io.jarnetes.tests.support.Cases;
 import io.jarnetes.tests.support.Checkout;
 import io.jarnetes.tests.support.UpstreamPrograms;
-import io.jarnetes.tests.support.scenarios.Scenario;
-import io.jarnetes.tests.support.scenarios.ScenarioTest;
-import io.jarnetes.tests.support.scenarios.Scenarios;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
@@ -60,24 +59,18 @@ class ExamLabTest {
             "/data/mine /etc/kubernetes/mine /mnt/mine /opt/mine /root/mine";
 
     static Stream<Named<ThrowingConsumer<ExamLab>>> journeys() {
-        return Scenarios.choose(
-                "exam-lab",
+        return Cases.of(
                 Stream.of(
-                        journey("restarts", ExamLabTest::keepsItsDataUntilItsVolumesGo),
-                        journey("interrupted-start", ExamLabTest::finishesAnInterruptedStart),
-                        journey("failed-start", ExamLabTest::namesWhatHasFailed),
-                        journey("broken-cluster", ExamLabTest::letsIntoABrokenCluster),
-                        journey("from-the-host", ExamLabTest::servesTheHost),
-                        journey("addons", ExamLabTest::addsAndRemovesAddons),
-                        journey("last-release", ExamLabTest::opensTheLabOfTheLastRelease)));
+                        Named.of("restarts", ExamLabTest::keepsItsDataUntilItsVolumesGo),
+                        Named.of("interrupted-start", ExamLabTest::finishesAnInterruptedStart),
+                        Named.of("failed-start", ExamLabTest::namesWhatHasFailed),
+                        Named.of("broken-cluster", ExamLabTest::letsIntoABrokenCluster),
+                        Named.of("from-the-host", ExamLabTest::servesTheHost),
+                        Named.of("addons", ExamLabTest::addsAndRemovesAddons),
+                        Named.of("last-release", ExamLabTest::opensTheLabOfTheLastRelease)));
     }
 
-    private static Scenario<ThrowingConsumer<ExamLab>> journey(
-            String name, ThrowingConsumer<ExamLab> steps) {
-        return Scenario.in(ExamLabTest.class, name, steps);
-    }
-
-    @ScenarioTest
+    @CaseTest
     @MethodSource
     void journeys(ThrowingConsumer<ExamLab> steps) throws Throwable {
         try (ExamLab lab = new ExamLab()) {

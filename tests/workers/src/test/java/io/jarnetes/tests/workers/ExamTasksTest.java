@@ -2,13 +2,12 @@ package io.jarnetes.tests.workers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.tests.support.CaseTest;
+import io.jarnetes.tests.support.Cases;
 import io.jarnetes.tests.support.Checkout;
 import io.jarnetes.tests.support.labs.Guide;
 import io.jarnetes.tests.support.labs.Lesson;
 import io.jarnetes.tests.support.labs.TypedShell;
-import io.jarnetes.tests.support.scenarios.Scenario;
-import io.jarnetes.tests.support.scenarios.ScenarioTest;
-import io.jarnetes.tests.support.scenarios.Scenarios;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,18 +29,17 @@ class ExamTasksTest {
         try (Stream<Path> files = Files.list(ExamLab.TRANSCRIPTS)) {
             transcripts = files.filter(file -> file.toString().endsWith(".md")).sorted().toList();
         }
-        return Scenarios.choose(
-                "exam-tasks",
+        return Cases.of(
                 Stream.concat(Stream.of(Checkout.path("docs/guide/exam.md")), transcripts.stream())
-                        .map(ExamTasksTest::scenario));
+                        .map(ExamTasksTest::named));
     }
 
-    private static Scenario<Path> scenario(Path page) {
+    private static Named<Path> named(Path page) {
         String name = page.getFileName().toString().replace(".md", "");
-        return Scenario.in(Checkout.root().relativize(page).toString(), name, page);
+        return Named.of(name, page);
     }
 
-    @ScenarioTest
+    @CaseTest
     @MethodSource("pages")
     void printsWhatThePageShows(Path page) throws IOException {
         try (ExamLab lab = new ExamLab()) {

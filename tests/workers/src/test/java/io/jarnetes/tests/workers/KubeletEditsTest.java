@@ -3,12 +3,11 @@ package io.jarnetes.tests.workers;
 import static io.jarnetes.tests.workers.WorkerLab.quoted;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.tests.support.CaseTest;
+import io.jarnetes.tests.support.Cases;
 import io.jarnetes.tests.support.Checkout;
 import io.jarnetes.tests.support.manifests.Edit;
 import io.jarnetes.tests.support.manifests.EditTable;
-import io.jarnetes.tests.support.scenarios.Scenario;
-import io.jarnetes.tests.support.scenarios.ScenarioTest;
-import io.jarnetes.tests.support.scenarios.Scenarios;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Base64;
@@ -43,12 +42,11 @@ class KubeletEditsTest {
 
     private final Queue<String> differences = new ConcurrentLinkedQueue<>();
 
-    /** Every {@link #count}th edit of these Pods, so that no scenario takes too long for CI. */
+    /** Every {@link #count}th edit of these Pods, so that no case takes too long. */
     record Part(List<String> pods, int index, int count) {}
 
     static Stream<Named<Part>> parts() {
-        return Scenarios.choose(
-                "kubelet-edits",
+        return Cases.of(
                 Stream.of(
                                 split("clients", EditTable.CLIENTS, 4),
                                 split("kube-apiserver", List.of("kube-apiserver"), 1),
@@ -56,14 +54,13 @@ class KubeletEditsTest {
                         .flatMap(List::stream));
     }
 
-    private static List<Scenario<Part>> split(String name, List<String> pods, int count) {
+    private static List<Named<Part>> split(String name, List<String> pods, int count) {
         return IntStream.range(0, count)
-                .mapToObj(i ->
-                        Scenario.in(EditTable.FILE, name + "-" + (i + 1), new Part(pods, i, count)))
+                .mapToObj(i -> Named.of(name + "-" + (i + 1), new Part(pods, i, count)))
                 .toList();
     }
 
-    @ScenarioTest
+    @CaseTest
     @MethodSource("parts")
     void theKubeletAnswersAsRecorded(Part part) throws Exception {
         try (ExamLab lab = new ExamLab()) {

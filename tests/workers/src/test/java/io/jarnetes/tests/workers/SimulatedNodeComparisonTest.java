@@ -8,7 +8,6 @@ import io.jarnetes.launcher.ControlPlane;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.tests.support.Tools;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +23,6 @@ import tools.jackson.databind.JsonNode;
 
 /** Plays the same Pods on a simulated node and on real kubelets, and compares what users see. */
 @Tag("workers")
-@LongTest
 @ExtendWith(SharedLab.class)
 class SimulatedNodeComparisonTest {
 

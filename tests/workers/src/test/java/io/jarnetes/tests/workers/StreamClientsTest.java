@@ -3,7 +3,6 @@ package io.jarnetes.tests.workers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.tests.support.UpstreamPrograms;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -17,7 +16,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real clients' logs, streams and proxy requests, all to one Pod of a real kubelet. */
 @Tag("workers")
-@LongTest
 @ExtendWith(SharedLab.class)
 class StreamClientsTest {
 

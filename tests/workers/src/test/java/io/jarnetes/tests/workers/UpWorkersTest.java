@@ -15,7 +15,6 @@ import io.jarnetes.pki.JoinFiles;
 import io.jarnetes.tests.support.Jar;
 import io.jarnetes.tests.support.TestPorts;
 import io.jarnetes.tests.support.Tools;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,9 +27,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The life of one cluster of {@code up --workers}, in a network without a way out. */
+/** Clusters of {@code up --workers}, in a network without a way out. */
 @Tag("workers")
-@LongTest
 class UpWorkersTest {
 
     private static final String CURL = "curl -s --noproxy '*' --max-time 5 ";
@@ -44,6 +42,7 @@ class UpWorkersTest {
     private final String image = "localhost/up-workers-test:" + port;
     private final List<Jar> started = new ArrayList<>();
     private String cluster = "";
+    private List<String> prefix = List.of();
 
     @BeforeEach
     void chooseAnAwkwardDirectory() {
@@ -69,6 +68,19 @@ class UpWorkersTest {
         tools.run("docker rmi " + image);
         String hint = DockerWorkers.readyText(Remembered.read(data).lastStart());
         tools.run(hint.substring(hint.indexOf(':') + 1));
+    }
+
+    @Test
+    @Tag("integration")
+    void aRealKubeletRunsAPod() throws Exception {
+        // hack/test has built this image, which may lack the add-ons.
+        prefix = List.of("env", "JARNETES_IMAGE=jarnetes:tests");
+        up("--workers=1", "--members=1", "--isolate-workers");
+        tools.ok("kubectl apply --validate=false -f src/test/testdata/up-workers.yaml");
+        tools.until(nodePort(1), ONE_START::equals);
+        tools.until("kubectl exec web -- cat /pages/index.html", ONE_START::equals);
+        tools.ok("kubectl exec web -- sh -c 'echo logged > /proc/1/fd/1'");
+        tools.until("kubectl logs web", "logged\n"::equals);
     }
 
     @Test
@@ -171,7 +183,7 @@ class UpWorkersTest {
                                 "--ephemeral-ports",
                                 "--apiserver-port=" + port));
         words.addAll(List.of(flags));
-        Jar jar = Jar.start(dir, words);
+        Jar jar = Jar.start(dir, prefix, List.of(), words);
         started.add(jar);
         jar.awaitOutput("docker volume rm");
         return jar;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.tests.support.Tools;
 import io.jarnetes.tests.support.labs.Containers;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +19,6 @@ import org.testcontainers.containers.GenericContainer;
 
 /** Breaks worker-2 or the control plane. After each test, the worker's Pod must answer again. */
 @Tag("workers")
-@LongTest
 @ExtendWith(SharedLab.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WorkerFailuresTest {

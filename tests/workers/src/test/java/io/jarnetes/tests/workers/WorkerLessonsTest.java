@@ -3,6 +3,8 @@ package io.jarnetes.tests.workers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.console.lessons.Check;
+import io.jarnetes.tests.support.CaseTest;
+import io.jarnetes.tests.support.Cases;
 import io.jarnetes.tests.support.Checkout;
 import io.jarnetes.tests.support.Tools;
 import io.jarnetes.tests.support.UpstreamPrograms;
@@ -12,8 +14,6 @@ import io.jarnetes.tests.support.labs.SeedPlayer;
 import io.jarnetes.tests.support.labs.TypedShell;
 import io.jarnetes.tests.support.labs.Varying;
 import io.jarnetes.tests.support.labs.WorkshopPorts;
-import io.jarnetes.tests.support.scenarios.ScenarioTest;
-import io.jarnetes.tests.support.scenarios.Scenarios;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -100,10 +100,10 @@ class WorkerLessonsTest {
     private static final String COMES_TO_HOLD = "until holds %d; do sleep 0.5; done\n";
 
     static Stream<Named<Path>> pages() throws IOException {
-        return Scenarios.choose("lessons-with-workers", Lesson.withWorkers());
+        return Cases.of(Lesson.withWorkers());
     }
 
-    @ScenarioTest
+    @CaseTest
     @MethodSource("pages")
     void printsWhatThePageShows(Path page, WorkerLab shared, @TempDir Path folder)
             throws IOException {

@@ -23,7 +23,7 @@ class SalvagePropertyTest {
     @TestFactory
     Stream<DynamicTest> whatIsCertainWasStoredAndWhatIsIntactIsFound(@TempDir Path dir) {
         // The two fixed seeds have a repeated request and a deletion with a wrong estimate.
-        return LongStream.concat(Seeds.slowBlocks("salvage", 3, 300), LongStream.of(692, 812))
+        return LongStream.concat(Seeds.range(3, 300), LongStream.of(692, 812))
                 .distinct()
                 .mapToObj(seed ->
                         DynamicTest.dynamicTest(

@@ -27,13 +27,13 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>The pages of these files can differ between runs of one seed.
  */
-@Tag("exchange")
+@Tag("etcd")
 class UpstreamSalvageTest {
     private static final List<String> VERSIONS = List.of("3.4.23", "3.5.30", "3.6", "3.7");
 
     @TestFactory
     Stream<DynamicTest> whatIsCertainWasStoredAndWhatIsIntactIsFound(@TempDir Path dir) {
-        return Seeds.block("upstream's salvage", 1, 20)
+        return Seeds.range(1, 20)
                 .mapToObj(seed ->
                         DynamicTest.dynamicTest(
                                 "seed " + seed, () -> check(dir.resolve("etcd-" + seed), seed)));

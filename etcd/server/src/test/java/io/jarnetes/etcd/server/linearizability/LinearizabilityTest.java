@@ -226,6 +226,7 @@ final class LinearizabilityTest {
      */
     @Test
     @Tag("slow")
+    @Tag("integration")
     void longHistoriesOfARealStoreAreLinearizable() {
         for (int seed = 0; seed < 20; seed++) {
             Random random = new Random(seed);
@@ -238,6 +239,7 @@ final class LinearizabilityTest {
 
     @Test
     @Tag("slow")
+    @Tag("integration")
     void tooManyPossibleOrdersAreAnError() {
         for (int i = 0; i < 24; i++) {
             unknown(0, new Action.Put("k", "v" + i));

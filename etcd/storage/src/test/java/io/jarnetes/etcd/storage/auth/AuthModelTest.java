@@ -26,6 +26,7 @@ import org.junit.jupiter.api.TestFactory;
  * is allowed in each of its cells.
  */
 @Tag("slow")
+@Tag("integration")
 class AuthModelTest {
     private static final List<String> USERS = List.of("root", "u1", "u2", "u3");
     private static final List<String> ROLES = List.of("r1", "r2", "r3");
@@ -33,7 +34,7 @@ class AuthModelTest {
 
     @TestFactory
     Stream<DynamicTest> permissions() {
-        return Seeds.slow(60, seed -> new Run(seed).run());
+        return Seeds.of(60, seed -> new Run(seed).run());
     }
 
     private record Granted(Permission.Type type, byte[] key, byte[] end) {

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * a crash at any point, it must equal the maps at the time when the last written batch was frozen.
  */
 @Tag("slow")
+@Tag("integration")
 final class BackendModelTest {
     private static final int STEPS = 400;
     private static final int KEY_BYTES = 17;
@@ -261,7 +262,7 @@ final class BackendModelTest {
 
     @TestFactory
     Stream<DynamicTest> readsSeePendingAndCommittedChanges() {
-        return Seeds.slow(
+        return Seeds.of(
                 30,
                 seed -> {
                     MemoryFile file = new MemoryFile();
@@ -277,7 +278,7 @@ final class BackendModelTest {
 
     @TestFactory
     Stream<DynamicTest> readsSeeAllChangesAcrossDefragmentations() {
-        return Seeds.slow(
+        return Seeds.of(
                 10,
                 seed -> {
                     Path db = directory.resolve("db" + seed);

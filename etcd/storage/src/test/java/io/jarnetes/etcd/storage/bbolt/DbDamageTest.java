@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * worse.
  */
 @Tag("slow")
+@Tag("integration")
 class DbDamageTest {
     private static final Options SMALL =
             Options.DEFAULTS
@@ -98,7 +99,7 @@ class DbDamageTest {
 
     @TestFactory
     Stream<DynamicTest> flippedBits() {
-        return Seeds.slow(
+        return Seeds.of(
                 20,
                 seed -> {
                     Path path = written(seed);
@@ -120,7 +121,7 @@ class DbDamageTest {
 
     @TestFactory
     Stream<DynamicTest> truncatedFiles() {
-        return Seeds.slow(
+        return Seeds.of(
                 10,
                 seed -> {
                     Path path = written(seed);

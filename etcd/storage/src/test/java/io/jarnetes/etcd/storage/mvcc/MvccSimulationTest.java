@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * never failed.
  */
 @Tag("slow")
+@Tag("integration")
 class MvccSimulationTest {
     private static final Path DIRECTORY = Path.of("/simulated");
     private static final Path FILE = DIRECTORY.resolve("db");
@@ -47,7 +48,7 @@ class MvccSimulationTest {
 
     @TestFactory
     Stream<DynamicTest> crashAfterCrash() {
-        return Seeds.slow(30, seed -> new Machine(seed, Fault.NONE).run());
+        return Seeds.of(30, seed -> new Machine(seed, Fault.NONE).run());
     }
 
     @ParameterizedTest

@@ -9,8 +9,6 @@ import io.jarnetes.etcd.server.start.Hand;
 import io.jarnetes.etcd.server.start.Place;
 import io.jarnetes.etcd.server.start.Server;
 import io.jarnetes.etcd.server.start.ServerProgram;
-import io.jarnetes.tests.support.Seeds;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,8 +21,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** This project's etcdctl and upstream's must print the same about upstream's members. */
-@Tag("exchange")
-@LongTest
+@Tag("etcd")
 class EtcdctlExchangeTest {
     /** The files for which 3.4 prints the same as 3.5. */
     private static final Set<String> OLD_THEMES = Set.of("keys", "leases", "txn");
@@ -42,7 +39,7 @@ class EtcdctlExchangeTest {
     @TempDir Path folder;
 
     static Stream<Arguments> themes() {
-        return EtcdctlTranscriptTest.names().flatMap(name -> Seeds.pick(name, 1, versions(name)));
+        return EtcdctlTranscriptTest.names().flatMap(EtcdctlExchangeTest::versions);
     }
 
     private static Stream<Arguments> versions(String name) {

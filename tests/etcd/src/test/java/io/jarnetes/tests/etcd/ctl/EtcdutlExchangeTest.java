@@ -8,7 +8,6 @@ import io.jarnetes.etcd.server.start.Place;
 import io.jarnetes.etcd.server.start.Server;
 import io.jarnetes.etcd.server.start.ServerProgram;
 import io.jarnetes.etcd.server.start.Servers;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,8 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares this project's etcdutl with upstream's on the same files. */
-@Tag("exchange")
-@LongTest
+@Tag("etcd")
 @Execution(ExecutionMode.CONCURRENT)
 class EtcdutlExchangeTest {
     private static final int STEPS = 80;

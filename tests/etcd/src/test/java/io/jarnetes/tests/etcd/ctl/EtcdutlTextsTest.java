@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares usage texts, errors and exit statuses of this project's etcdutl with upstream's 3.6. */
-@Tag("exchange")
+@Tag("etcd")
 class EtcdutlTextsTest {
     @TempDir Path folder;
 

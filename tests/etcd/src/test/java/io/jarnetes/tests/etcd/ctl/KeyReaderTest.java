@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads keys and their history from members of all versions. */
-@Tag("exchange")
+@Tag("etcd")
 class KeyReaderTest {
 
     @TempDir Path folder;

@@ -9,7 +9,6 @@ import io.jarnetes.etcd.server.start.ServerProgram;
 import io.jarnetes.etcd.server.start.Servers;
 import io.jarnetes.tests.support.Seeds;
 import io.jarnetes.tests.support.TestPorts;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,8 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A data directory is passed from one implementation to the other and back, with all its data. */
-@Tag("exchange")
-@LongTest
+@Tag("etcd")
 @Execution(ExecutionMode.CONCURRENT)
 class ServerExchangeTest {
     private static final int STEPS = 60;
@@ -86,11 +84,12 @@ class ServerExchangeTest {
                 }
             }
         }
-        return Seeds.pick("ways", 8, ways.stream());
+        return Seeds.some(8, ways.stream());
     }
 
     @ParameterizedTest
     @MethodSource("ways")
+    @Tag("integration")
     void dataSurvivesTheExchangeOfServers(Way way) {
         Place place = Place.cluster(folder, 1).getFirst();
         Workload work = new Workload(way.seed());
@@ -168,15 +167,12 @@ class ServerExchangeTest {
     }
 
     static Stream<Arguments> clusters() {
-        return Seeds.pick(
-                "clusters",
-                2,
-                Stream.of(
-                        Arguments.of("3.5.30", false, true),
-                        Arguments.of("3.5.30", true, false),
-                        Arguments.of("3.6", false, false),
-                        Arguments.of("3.6", true, true),
-                        Arguments.of("3.7", true, false)));
+        return Stream.of(
+                Arguments.of("3.5.30", false, true),
+                Arguments.of("3.5.30", true, false),
+                Arguments.of("3.6", false, false),
+                Arguments.of("3.6", true, true),
+                Arguments.of("3.7", true, false));
     }
 
     @ParameterizedTest
@@ -215,14 +211,11 @@ class ServerExchangeTest {
     }
 
     static Stream<Arguments> longLogs() {
-        return Seeds.pick(
-                "longLogs",
-                1,
-                Stream.of(
-                        Arguments.of("3.5.30", false),
-                        Arguments.of("3.5.30", true),
-                        Arguments.of("3.6", false),
-                        Arguments.of("3.6", true)));
+        return Stream.of(
+                Arguments.of("3.5.30", false),
+                Arguments.of("3.5.30", true),
+                Arguments.of("3.6", false),
+                Arguments.of("3.6", true));
     }
 
     /**

@@ -12,7 +12,6 @@ import io.jarnetes.etcd.server.start.Server;
 import io.jarnetes.etcd.server.start.ServerProgram;
 import io.jarnetes.tests.etcd.ctl.Contents;
 import io.jarnetes.tests.etcd.ctl.DirectoryCheck;
-import io.jarnetes.tests.support.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * {@code ETCDCTL_API=2 etcdctl backup}: upstream's etcd and ours begin a new cluster from the copy.
  */
-@Tag("exchange")
+@Tag("etcd")
 class BackupExchangeTest {
     private static final int KEYS = 40;
     private static final String UPSTREAM = "3.5.30";
@@ -38,18 +37,15 @@ class BackupExchangeTest {
     @TempDir Path folder;
 
     static Stream<Arguments> backups() {
-        return Seeds.pick(
-                "backups",
-                3,
-                Stream.of(
-                        Arguments.of("3.5.30", false, 10000),
-                        Arguments.of("3.5.30", true, 10000),
-                        Arguments.of("3.5.30", false, 25),
-                        Arguments.of("3.5.30", true, 25),
-                        Arguments.of("ours", false, 25),
-                        Arguments.of("ours", true, 25),
-                        Arguments.of("ours", true, 10000),
-                        Arguments.of("3.4.23", false, 25)));
+        return Stream.of(
+                Arguments.of("3.5.30", false, 10000),
+                Arguments.of("3.5.30", true, 10000),
+                Arguments.of("3.5.30", false, 25),
+                Arguments.of("3.5.30", true, 25),
+                Arguments.of("ours", false, 25),
+                Arguments.of("ours", true, 25),
+                Arguments.of("ours", true, 10000),
+                Arguments.of("3.4.23", false, 25));
     }
 
     @ParameterizedTest

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members of upstream and of this project find each other through an etcd of upstream. */
-@Tag("exchange")
+@Tag("etcd")
 class DiscoveryExchangeTest {
     private static final String SIZE = "_config/size";
 

@@ -11,8 +11,6 @@ import io.jarnetes.etcd.extras.EtcdctlV2;
 import io.jarnetes.etcd.server.start.Place;
 import io.jarnetes.etcd.server.start.Server;
 import io.jarnetes.etcd.server.start.ServerProgram;
-import io.jarnetes.tests.support.Seeds;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -28,8 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code ETCDCTL_API=2}: this project's etcdctl must print the same as upstream's, and upstream's
  * must print the same about both implementations' members.
  */
-@Tag("exchange")
-@LongTest
+@Tag("etcd")
 class EtcdctlV2ExchangeTest {
     private static final Path COMMANDS = Path.of("src/test/testdata/etcdctl-v2");
 
@@ -46,16 +43,13 @@ class EtcdctlV2ExchangeTest {
     }
 
     static Stream<Arguments> themes() {
-        return Seeds.pick(
-                "themes",
-                3,
-                Stream.of(
-                        Arguments.of("3.4.23", "keys"),
-                        Arguments.of("3.4.23", "members"),
-                        Arguments.of("3.4.23", "users"),
-                        Arguments.of("3.5.30", "keys"),
-                        Arguments.of("3.5.30", "members"),
-                        Arguments.of("3.5.30", "users")));
+        return Stream.of(
+                Arguments.of("3.4.23", "keys"),
+                Arguments.of("3.4.23", "members"),
+                Arguments.of("3.4.23", "users"),
+                Arguments.of("3.5.30", "keys"),
+                Arguments.of("3.5.30", "members"),
+                Arguments.of("3.5.30", "users"));
     }
 
     @ParameterizedTest

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A data directory with keys of API v2 is passed from upstream's etcd to ours and back. */
-@Tag("exchange")
+@Tag("etcd")
 @Execution(ExecutionMode.CONCURRENT)
 class V2KeysExchangeTest {
     private static final int STEPS = 60;

@@ -6,7 +6,6 @@ import io.jarnetes.tests.etcd.mixed.cluster.Implementation;
 import io.jarnetes.tests.etcd.mixed.cluster.Settings;
 import io.jarnetes.tests.etcd.mixed.cluster.Upstream;
 import io.jarnetes.tests.support.Transcripts;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
  * someone who can explain the difference.
  */
 @Tag("etcd")
-@LongTest
 public class ApiTranscriptPeersTest {
     @TempDir Path dir;
 

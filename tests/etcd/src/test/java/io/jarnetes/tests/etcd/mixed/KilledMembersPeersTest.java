@@ -7,7 +7,6 @@ import io.jarnetes.tests.etcd.mixed.cluster.Settings;
 import io.jarnetes.tests.etcd.mixed.cluster.Upstream;
 import io.jarnetes.tests.etcd.mixed.history.Load;
 import io.jarnetes.tests.support.Seeds;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
@@ -22,8 +21,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Members of both implementations are killed under load, one by one and all at once, and started
  * again.
  */
-@Tag("cluster")
-@LongTest
+@Tag("etcd")
+@Tag("integration")
 final class KilledMembersPeersTest {
     private static final int ROUNDS = 4;
 

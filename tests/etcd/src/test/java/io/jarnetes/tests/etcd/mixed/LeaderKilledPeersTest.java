@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Requests to the other members right after their leader was killed. */
-@Tag("cluster")
+@Tag("etcd")
 @Execution(ExecutionMode.CONCURRENT)
 final class LeaderKilledPeersTest {
     private static final Status.Code CODE = Status.Code.UNAVAILABLE;

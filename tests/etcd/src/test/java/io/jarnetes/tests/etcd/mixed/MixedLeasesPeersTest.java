@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Our followers renew leases in batches, which upstream's leader doesn't know. */
-@Tag("cluster")
+@Tag("etcd")
 final class MixedLeasesPeersTest {
     private static final int IDS = 30;
 

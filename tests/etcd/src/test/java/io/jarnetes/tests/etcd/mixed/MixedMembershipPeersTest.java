@@ -9,7 +9,6 @@ import io.jarnetes.tests.etcd.mixed.cluster.Node;
 import io.jarnetes.tests.etcd.mixed.cluster.PeerTls;
 import io.jarnetes.tests.etcd.mixed.cluster.Settings;
 import io.jarnetes.tests.etcd.mixed.cluster.Upstream;
-import io.jarnetes.tests.support.Seeds;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -22,7 +21,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Members of one implementation join a cluster of the other, lead it, leave it and return. */
-@Tag("cluster")
+@Tag("etcd")
 @Execution(ExecutionMode.CONCURRENT)
 final class MixedMembershipPeersTest {
     @TempDir private Path dir;
@@ -32,17 +31,11 @@ final class MixedMembershipPeersTest {
      * TLS between peers.
      */
     static Stream<Arguments> comers() {
-        return Seeds.pick(
-                "comers",
-                2,
-                Stream.of(
-                        Arguments.of(
-                                Implementation.JAVA, Implementation.GO, Upstream.V3_5_30, false),
-                        Arguments.of(
-                                Implementation.GO, Implementation.JAVA, Upstream.V3_5_16, true),
-                        Arguments.of(Implementation.JAVA, Implementation.GO, Upstream.V3_6, true),
-                        Arguments.of(
-                                Implementation.GO, Implementation.JAVA, Upstream.V3_6, false)));
+        return Stream.of(
+                Arguments.of(Implementation.JAVA, Implementation.GO, Upstream.V3_5_30, false),
+                Arguments.of(Implementation.GO, Implementation.JAVA, Upstream.V3_5_16, true),
+                Arguments.of(Implementation.JAVA, Implementation.GO, Upstream.V3_6, true),
+                Arguments.of(Implementation.GO, Implementation.JAVA, Upstream.V3_6, false));
     }
 
     @ParameterizedTest(name = "{0} comes to {1}, {2}, mutual TLS: {3}")

@@ -12,8 +12,6 @@ import io.jarnetes.tests.etcd.mixed.cluster.PeerTls;
 import io.jarnetes.tests.etcd.mixed.cluster.Settings;
 import io.jarnetes.tests.etcd.mixed.cluster.Upstream;
 import io.jarnetes.tests.support.Eventually;
-import io.jarnetes.tests.support.Seeds;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,8 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A member that is too far behind for the log gets the database from a leader of the other
  * implementation.
  */
-@Tag("cluster")
-@LongTest
+@Tag("etcd")
 @Execution(ExecutionMode.CONCURRENT)
 final class MixedSnapshotPeersTest {
     private static final int WRITES = 60;
@@ -55,25 +52,13 @@ final class MixedSnapshotPeersTest {
     }
 
     static Stream<Arguments> sides() {
-        return Seeds.pick(
-                "sides",
-                3,
-                Stream.of(
-                        Arguments.of(
-                                Implementation.GO,
-                                Implementation.JAVA,
-                                Upstream.V3_5_16,
-                                Tls.MUTUAL),
-                        Arguments.of(
-                                Implementation.JAVA, Implementation.GO, Upstream.V3_5_30, Tls.AUTO),
-                        Arguments.of(
-                                Implementation.GO, Implementation.JAVA, Upstream.V3_6, Tls.NONE),
-                        Arguments.of(
-                                Implementation.JAVA, Implementation.GO, Upstream.V3_6, Tls.MUTUAL),
-                        Arguments.of(
-                                Implementation.GO, Implementation.JAVA, Upstream.V3_7, Tls.MUTUAL),
-                        Arguments.of(
-                                Implementation.JAVA, Implementation.GO, Upstream.V3_7, Tls.NONE)));
+        return Stream.of(
+                Arguments.of(Implementation.GO, Implementation.JAVA, Upstream.V3_5_16, Tls.MUTUAL),
+                Arguments.of(Implementation.JAVA, Implementation.GO, Upstream.V3_5_30, Tls.AUTO),
+                Arguments.of(Implementation.GO, Implementation.JAVA, Upstream.V3_6, Tls.NONE),
+                Arguments.of(Implementation.JAVA, Implementation.GO, Upstream.V3_6, Tls.MUTUAL),
+                Arguments.of(Implementation.GO, Implementation.JAVA, Upstream.V3_7, Tls.MUTUAL),
+                Arguments.of(Implementation.JAVA, Implementation.GO, Upstream.V3_7, Tls.NONE));
     }
 
     @ParameterizedTest(name = "{0} leads, {1} gets it, {2}, TLS: {3}")

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Transactions that upstream checks completely only on the member that the client called. */
-@Tag("cluster")
+@Tag("etcd")
 final class MixedTxnPeersTest {
     private static final ByteString KEY = ByteString.copyFromUtf8("k");
 

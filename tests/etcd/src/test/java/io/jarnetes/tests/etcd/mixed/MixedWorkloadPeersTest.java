@@ -7,7 +7,6 @@ import io.jarnetes.tests.etcd.mixed.cluster.Implementation;
 import io.jarnetes.tests.etcd.mixed.cluster.Settings;
 import io.jarnetes.tests.etcd.mixed.cluster.Upstream;
 import io.jarnetes.tests.support.Seeds;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,8 +17,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** After any mix of client requests, members of both implementations must have the same data. */
-@Tag("cluster")
-@LongTest
+@Tag("etcd")
+@Tag("integration")
 final class MixedWorkloadPeersTest {
     private static final int STEPS = 150;
     private static final int STEPS_AFTER = 20;
@@ -27,8 +26,7 @@ final class MixedWorkloadPeersTest {
     @TempDir private Path dir;
 
     static Stream<Arguments> clusters() {
-        return Seeds.pick(
-                "clusters",
+        return Seeds.some(
                 2,
                 Stream.of(
                         Arguments.of(

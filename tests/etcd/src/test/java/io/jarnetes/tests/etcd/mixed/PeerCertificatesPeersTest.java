@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Peers with certificates that Go accepts and BoringSSL doesn't. */
-@Tag("cluster")
+@Tag("etcd")
 final class PeerCertificatesPeersTest {
     @TempDir private Path dir;
 

@@ -7,22 +7,25 @@ import io.jarnetes.tests.etcd.mixed.cluster.Cluster;
 import io.jarnetes.tests.etcd.mixed.cluster.Endpoint;
 import io.jarnetes.tests.etcd.mixed.cluster.Node;
 import io.jarnetes.tests.support.Eventually;
-import io.jarnetes.tests.support.Seeds;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.function.Executable;
 
 /**
  * The steps of an operator's procedure. After each step every voter must take a write, and no
- * earlier write may be missing. After a sample of the steps, the whole cluster is interrupted.
+ * earlier write may be missing.
  */
 final class Procedure {
     private final Cluster cluster;
+    private final boolean interrupted;
     private final Map<String, Executable> steps = new LinkedHashMap<>();
     private int written;
 
-    Procedure(Cluster cluster) {
+    /**
+     * @param interrupted whether the whole cluster is interrupted after each step
+     */
+    Procedure(Cluster cluster, boolean interrupted) {
+        this.interrupted = interrupted;
         this.cluster = cluster;
     }
 
@@ -30,18 +33,16 @@ final class Procedure {
         steps.put(name, step);
     }
 
-    void run(String name) {
-        List<String> interrupted = Seeds.pick(name, 2, steps.keySet().stream()).toList();
+    void run() {
         steps.forEach((step, work) -> {
             try {
                 work.execute();
-                if (interrupted.contains(step)) {
+                if (interrupted) {
                     cluster.interrupt();
                 }
                 cluster.nodes().forEach(this::write);
             } catch (Throwable e) {
-                throw new AssertionError(
-                        "at '%s', interrupted after %s".formatted(step, interrupted), e);
+                throw new AssertionError("at '%s'".formatted(step), e);
             }
         });
         Agreement.await(cluster);

@@ -14,7 +14,6 @@ import io.jarnetes.tests.etcd.mixed.cluster.PeerTls;
 import io.jarnetes.tests.etcd.mixed.cluster.Settings;
 import io.jarnetes.tests.etcd.mixed.cluster.Upstream;
 import io.jarnetes.tests.support.Eventually;
-import io.jarnetes.tests.support.Seeds;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -31,10 +30,12 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Procedures of etcd's operators in their middle states, with upstream's members among ours. */
-@Tag("cluster")
+@Tag("etcd")
 @Execution(ExecutionMode.CONCURRENT)
 final class ProceduresPeersTest {
     private static final Settings LAX = Settings.PLAIN.with("--strict-reconfig-check=false");
@@ -42,21 +43,21 @@ final class ProceduresPeersTest {
     @TempDir private Path dir;
 
     static Stream<Arguments> versions() {
-        return Seeds.pick(
-                "versions",
-                1,
-                Stream.of(
-                        Arguments.of(Upstream.V3_6, Upstream.V3_5_30),
-                        Arguments.of(Upstream.V3_7, Upstream.V3_6)));
+        return Stream.of(false, true)
+                .flatMap(interrupted ->
+                        Stream.of(
+                                Arguments.of(Upstream.V3_6, Upstream.V3_5_30, interrupted),
+                                Arguments.of(Upstream.V3_7, Upstream.V3_6, interrupted)));
     }
 
     /** Each directory goes to the other implementation, so each must leave it fit for the other. */
     @ParameterizedTest
     @MethodSource("versions")
-    void aClusterIsDowngradedAndUpgraded(Upstream newer, Upstream older) throws Exception {
+    void aClusterIsDowngradedAndUpgraded(Upstream newer, Upstream older, boolean interrupted)
+            throws Exception {
         try (Cluster cluster = Cluster.start(dir, newer, LAX, JAVA, GO, JAVA)) {
             awaitReadyFor(cluster, newer);
-            Procedure procedure = new Procedure(cluster);
+            Procedure procedure = new Procedure(cluster, interrupted);
             procedure.step("enable", () -> enable(cluster, older));
             procedure.step("get ready", () -> awaitReadyFor(cluster, older));
             procedure.step("cancel", () -> cluster.ctl().run("downgrade", "cancel"));
@@ -77,7 +78,7 @@ final class ProceduresPeersTest {
                         });
             }
             procedure.step("finish the upgrade", () -> awaitReadyFor(cluster, newer));
-            procedure.run("interruptions of a downgrade");
+            procedure.run();
         }
     }
 
@@ -115,31 +116,28 @@ final class ProceduresPeersTest {
         }
     }
 
-    static Stream<Implementation> newcomers() {
-        return Seeds.pick("newcomers", 1, Stream.of(JAVA, GO));
-    }
-
     /** The log is so short that the newcomer needs a snapshot. */
     @ParameterizedTest
-    @MethodSource("newcomers")
-    void aMemberIsReplaced(Implementation newcomer) throws Exception {
+    @CsvSource({"JAVA, false", "JAVA, true", "GO, false", "GO, true"})
+    void aMemberIsReplaced(Implementation newcomer, boolean interrupted) throws Exception {
         Settings settings = LAX.with("--snapshot-count=2", "--snapshot-catchup-entries=2");
         try (Cluster cluster = Cluster.start(dir, Upstream.V3_6, settings, JAVA, GO, JAVA)) {
             List<Node> added = new ArrayList<>();
-            Procedure procedure = new Procedure(cluster);
+            Procedure procedure = new Procedure(cluster, interrupted);
             procedure.step("remove", () -> cluster.remove(cluster.node("m2")));
             procedure.step("add", () -> added.add(cluster.add("new", newcomer, true)));
             procedure.step("start", () -> cluster.startAdded(added.getFirst()));
             procedure.step("promote", () -> cluster.promote(added.getFirst()));
             procedure.step("lead", () -> cluster.moveLeader(added.getFirst()));
-            procedure.run("interruptions of a replacement");
+            procedure.run();
             assertThat(added.getFirst().log()).content().contains("applied snapshot");
         }
     }
 
     /** Two members, so that each write needs a connection between the implementations. */
-    @Test
-    void certificatesAndTheirAuthorityAreRotated() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void certificatesAndTheirAuthorityAreRotated(boolean interrupted) throws Exception {
         CertificateAuthority old = TestPki.authority("old");
         CertificateAuthority next = TestPki.authority("next");
         for (String name : List.of("m0", "m1")) {
@@ -152,7 +150,7 @@ final class ProceduresPeersTest {
                         dir.resolve(PeerTls.MEMBER + ".crt"),
                         dir.resolve(PeerTls.MEMBER + ".key"));
         try (Cluster cluster = Cluster.start(dir, Upstream.V3_6, LAX.withTls(tls), JAVA, GO)) {
-            Procedure procedure = new Procedure(cluster);
+            Procedure procedure = new Procedure(cluster, interrupted);
             for (Node node : cluster.nodes()) {
                 procedure.step(node + " trusts both", () -> trust(cluster, node, old, next));
             }
@@ -162,7 +160,7 @@ final class ProceduresPeersTest {
             for (Node node : cluster.nodes()) {
                 procedure.step(node + " drops the old one", () -> trust(cluster, node, next));
             }
-            procedure.run("interruptions of a rotation");
+            procedure.run();
         }
     }
 

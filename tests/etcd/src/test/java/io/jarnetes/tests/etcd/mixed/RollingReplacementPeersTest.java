@@ -9,7 +9,6 @@ import io.jarnetes.tests.etcd.mixed.cluster.Settings;
 import io.jarnetes.tests.etcd.mixed.cluster.Upstream;
 import io.jarnetes.tests.etcd.mixed.history.Load;
 import io.jarnetes.tests.support.Seeds;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,8 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * A whole cluster is changed to the other implementation and back, member by member and under load.
  */
-@Tag("cluster")
-@LongTest
+@Tag("etcd")
 final class RollingReplacementPeersTest {
     @TempDir private Path dir;
 

@@ -29,7 +29,8 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Upstream's bbolt and ours write the same file in turn; each reads and checks the other's. */
-@Tag("storage")
+@Tag("etcd")
+@Tag("integration")
 class ForeignFileTest {
     private static final byte[] OURS = "java".getBytes(StandardCharsets.US_ASCII);
     private static final HexFormat HEX = HexFormat.of();
@@ -159,8 +160,9 @@ class ForeignFileTest {
                     upstream("write", path.toString(), seed + "", "9", "4096", "array", "sync");
                     byte[] good = read(path);
                     byte[] bad = good.clone();
-                    // Damages one of the two meta pages, at 0 or 4096.
-                    bad[(int) (seed % 2) * 4096 + 16 + (int) (seed * 9)] ^= 4;
+                    // Damages one of the two meta pages, at 0 or 4096, in the 64 bytes after its
+                    // header.
+                    bad[(int) (seed % 2) * 4096 + 16 + (int) (seed * 9 % 64)] ^= 4;
                     write(path, bad);
                     readOnly(path);
                     assertThat(read(path)).isEqualTo(bad);

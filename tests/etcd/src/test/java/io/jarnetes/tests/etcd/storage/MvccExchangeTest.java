@@ -23,7 +23,6 @@ import io.jarnetes.etcd.storage.mvcc.Mvcc;
 import io.jarnetes.etcd.storage.mvcc.RangeOptions;
 import io.jarnetes.etcd.storage.mvcc.kv.KeyRange;
 import io.jarnetes.etcd.storage.mvcc.kv.KeyValue;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -44,8 +43,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Our store on db files of real etcds, and real etcds on ours. */
-@Tag("exchange")
-@LongTest
+@Tag("etcd")
 class MvccExchangeTest {
     private static final Base64.Decoder BASE64 = Base64.getDecoder();
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The snapshots and data directories of upstream's etcd open, also after {@code kill -9}. */
-@Tag("exchange")
+@Tag("etcd")
 class EtcdVersionsTest {
 
     @ParameterizedTest

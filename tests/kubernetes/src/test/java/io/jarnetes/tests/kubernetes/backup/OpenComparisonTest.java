@@ -10,7 +10,6 @@ import io.jarnetes.tests.support.JavaCommand;
 import io.jarnetes.tests.support.TestPorts;
 import io.jarnetes.tests.support.Tools;
 import io.jarnetes.tests.support.UpstreamPrograms;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import io.jarnetes.text.Shell;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -37,7 +36,6 @@ import org.junit.jupiter.params.provider.FieldSource;
  * kubectl and Helm show what they showed there.
  */
 @Tag("kubernetes")
-@LongTest
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OpenComparisonTest {
     private static final Path DATA = Path.of("src/test/testdata/backup").toAbsolutePath();

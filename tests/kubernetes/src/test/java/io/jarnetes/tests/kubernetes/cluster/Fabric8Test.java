@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.launcher.ControlPlane;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
-import io.jarnetes.tests.support.Seeds;
 import io.jarnetes.tests.support.UpstreamPrograms;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -40,16 +39,14 @@ class Fabric8Test {
     }
 
     static Stream<String> versions() {
-        return Seeds.pick("fabric8's versions", 1, Stream.of("6.13.5", "7.9.0", "8.0.0"));
+        return Stream.of("6.13.5", "7.9.0", "8.0.0");
     }
 
     @ParameterizedTest
     @MethodSource("versions")
     void readsOurKubeconfig(String version) throws Exception {
         Path jars = UpstreamPrograms.path("fabric8-" + version);
-        assertThat(jars)
-                .as("the client, which `hack/lib/peers .cache/peers` downloads")
-                .isDirectory();
+        assertThat(jars).as("the client, which `hack/lib/peers` downloads").isDirectory();
         ProcessBuilder builder =
                 new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

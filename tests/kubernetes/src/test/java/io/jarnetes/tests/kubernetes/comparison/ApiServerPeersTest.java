@@ -33,6 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Tests API servers on upstream's etcd. */
 @Tag("kubernetes")
+@Tag("integration")
 class ApiServerPeersTest {
 
     private static final JsonMapper MAPPER = JsonMapper.builder().build();

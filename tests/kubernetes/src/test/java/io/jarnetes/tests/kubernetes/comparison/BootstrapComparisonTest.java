@@ -14,6 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Compares the roles, bindings and objects of flow control with which both servers begin. */
 @Tag("kubernetes")
+@Tag("integration")
 @ExtendWith(ServerPair.Shared.class)
 class BootstrapComparisonTest {
 

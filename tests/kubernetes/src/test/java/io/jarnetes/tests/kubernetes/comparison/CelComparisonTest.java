@@ -25,6 +25,7 @@ import tools.jackson.databind.node.StringNode;
  * verdict in the same words. The file describes its own format.
  */
 @Tag("kubernetes")
+@Tag("integration")
 @Timeout(1800)
 @ExtendWith(ServerPair.Shared.class)
 class CelComparisonTest {
@@ -52,7 +53,7 @@ class CelComparisonTest {
     void verdictsAreUpstreams(ServerPair servers) throws Exception {
         read();
         Differences differences = new Differences("cel");
-        Stream<Case> sample = Seeds.pick("cel", SAMPLED_COMBINATIONS, combined.stream());
+        Stream<Case> sample = Seeds.some(SAMPLED_COMBINATIONS, combined.stream());
         for (Case each : Stream.concat(written.stream(), sample).toList()) {
             Both<String> answers = send(servers, each);
             cases++;

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * must give the same verdict with the same reasons, and store the same object.
  */
 @Tag("kubernetes")
+@Tag("integration")
 @Timeout(1800)
 @ExtendWith(ServerPair.Shared.class)
 class CustomResourceComparisonTest {
@@ -26,7 +27,7 @@ class CustomResourceComparisonTest {
         Differences differences = new Differences(GENERATOR);
         // All definitions first, because upstream delays creates for two seconds after each.
         List<CustomResourceRound> defined = new ArrayList<>();
-        List<Long> seeds = Seeds.block(GENERATOR, 8, 100).boxed().toList();
+        List<Long> seeds = Seeds.range(8, 100).boxed().toList();
         for (long seed : seeds) {
             CustomResourceRound round = new CustomResourceRound(servers, differences, seed);
             if (round.define()) {

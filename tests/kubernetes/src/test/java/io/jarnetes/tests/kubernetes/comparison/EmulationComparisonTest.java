@@ -17,6 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Our emulated versions beside those of upstream's 1.34 and 1.37. */
 @Tag("kubernetes")
+@Tag("integration")
 class EmulationComparisonTest {
 
     private static final String ADMISSION = "/apis/admissionregistration.k8s.io/v1/";
@@ -72,8 +73,7 @@ class EmulationComparisonTest {
     private final SoftAssertions softly = new SoftAssertions();
 
     static Stream<String> flags() {
-        return Seeds.pick(
-                "emulation comparisons",
+        return Seeds.some(
                 1,
                 Stream.of(
                         "--emulated-version=kube=1.33",

@@ -31,6 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Each is a list in one custom resource, and the causes of a refusal tell the result for each item.
  */
 @Tag("kubernetes")
+@Tag("integration")
 @ExtendWith(ServerPair.Shared.class)
 class FormatsComparisonTest {
     private static final String PATH = "/apis/formats.example.com/v1/probes";
@@ -77,7 +78,7 @@ class FormatsComparisonTest {
         servers.create(
                 PATH,
                 "{\"apiVersion\":\"formats.example.com/v1\",\"kind\":\"Probe\",\"metadata\":{\"name\":\"a\"}}");
-        for (long seed : Seeds.block("formats", 2, 40).toArray()) {
+        for (long seed : Seeds.range(2, 40).toArray()) {
             EdgeValues values = new EdgeValues(cases.get("values"), new SplittableRandom(seed));
             for (Probe probe : probes) {
                 compare(seed, probe, items(probe, values));

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Timeout;
  * are equal to the letter.
  */
 @Tag("kubernetes")
+@Tag("integration")
 @Timeout(3600)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ManifestComparisonTest {
@@ -88,7 +89,7 @@ class ManifestComparisonTest {
         List<Manifest> chosen = chosenManifests();
         boolean allKinds = chosen.equals(manifests);
         BuiltInMistakes mistakes = new BuiltInMistakes(manifests, servers.definitions());
-        List<Long> seeds = Seeds.block(GENERATOR, 10, 100).boxed().toList();
+        List<Long> seeds = Seeds.range(10, 100).boxed().toList();
         // All CRDs come first, because upstream delays creations for some seconds after each.
         Map<Long, CustomCases> custom = new HashMap<>();
         for (long seed : allKinds ? seeds : List.<Long>of()) {

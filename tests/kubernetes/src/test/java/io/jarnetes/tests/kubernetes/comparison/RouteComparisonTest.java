@@ -20,6 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Odd paths and methods, from users with few rights: the same status, and the same keys change. */
 @Tag("kubernetes")
+@Tag("integration")
 @ExtendWith(ServerPair.Shared.class)
 class RouteComparisonTest {
 
@@ -35,7 +36,7 @@ class RouteComparisonTest {
     @Test
     void generatedRequestsHaveUpstreamsEffect() throws Exception {
         RouteWorld.define(servers);
-        for (long seed : Seeds.block("routes", 3, 30).toArray()) {
+        for (long seed : Seeds.range(3, 30).toArray()) {
             round(seed);
         }
         differences.assertNone();

@@ -31,6 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Our resources and types are upstream's, by its discovery, its OpenAPI and its sample objects. */
 @Tag("kubernetes")
+@Tag("integration")
 class SchemaComparisonTest {
 
     private static final TreeCodec CODEC = TreeCodec.of(Schema.builtIn());

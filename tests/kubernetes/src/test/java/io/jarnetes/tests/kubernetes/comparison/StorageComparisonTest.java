@@ -16,6 +16,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Two API servers share one registry, and each reads every kind that the other has stored. */
 @Tag("kubernetes")
+@Tag("integration")
 class StorageComparisonTest {
 
     private static final Map<String, String> HEADERS = ServerPair.admin("application/json");

@@ -6,10 +6,9 @@ import com.google.common.base.Throwables;
 import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubeclient.Resource;
 import io.jarnetes.tests.kubernetes.exchange.MixedCluster.Maker;
+import io.jarnetes.tests.support.CaseTest;
+import io.jarnetes.tests.support.Cases;
 import io.jarnetes.tests.support.Seeds;
-import io.jarnetes.tests.support.scenarios.Scenario;
-import io.jarnetes.tests.support.scenarios.ScenarioTest;
-import io.jarnetes.tests.support.scenarios.Scenarios;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,17 +37,12 @@ class ExportPropertyTest {
     private static final int AT_ONCE = 5;
 
     static Stream<Named<Maker>> makers() {
-        return Scenarios.choose(
-                "random-exports",
+        return Cases.of(
                 Stream.of(Maker.values())
-                        .map(maker ->
-                                Scenario.in(
-                                        ExportPropertyTest.class,
-                                        maker.name().toLowerCase(Locale.ROOT),
-                                        maker)));
+                        .map(maker -> Named.of(maker.name().toLowerCase(Locale.ROOT), maker)));
     }
 
-    @ScenarioTest
+    @CaseTest
     @MethodSource("makers")
     void whatVanishedIsBackOrNamed(Maker maker, @TempDir Path dir) throws Exception {
         List<String> failures = new ArrayList<>();
@@ -62,7 +56,7 @@ class ExportPropertyTest {
             try (ApiClient api = cluster.connect()) {
                 prepare(api);
                 for (List<Long> seeds :
-                        Seeds.block("exports", AT_ONCE, 20)
+                        Seeds.range(AT_ONCE, 20)
                                 .boxed()
                                 .gather(Gatherers.windowFixed(2 * AT_ONCE))
                                 .toList()) {

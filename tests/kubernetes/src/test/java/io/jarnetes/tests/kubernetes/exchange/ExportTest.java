@@ -6,11 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.backup.export.Export;
 import io.jarnetes.base.Invocation;
 import io.jarnetes.launcher.cli.RegistryCommand;
+import io.jarnetes.tests.support.CaseTest;
+import io.jarnetes.tests.support.Cases;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.UpstreamPrograms;
-import io.jarnetes.tests.support.scenarios.Scenario;
-import io.jarnetes.tests.support.scenarios.ScenarioTest;
-import io.jarnetes.tests.support.scenarios.Scenarios;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -74,7 +73,6 @@ class ExportTest {
     }
 
     static Stream<Named<String>> jobs() {
-        String files = "tests/kubernetes/src/test/testdata/recovery";
         Stream<String> jobs =
                 Stream.of(
                         "client",
@@ -90,10 +88,10 @@ class ExportTest {
                         "client-change",
                         "server-change",
                         "crd");
-        return Scenarios.choose("recoveries", jobs.map(job -> Scenario.in(files, job, job)));
+        return Cases.of(jobs.map(job -> Named.of(job, job)));
     }
 
-    @ScenarioTest
+    @CaseTest
     @MethodSource("jobs")
     void theOriginalToolWorksAsWithoutTheAccident(String job) throws Exception {
         inBoth(job, "install");

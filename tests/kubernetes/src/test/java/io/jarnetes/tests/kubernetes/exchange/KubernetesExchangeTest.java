@@ -8,7 +8,6 @@ import static io.jarnetes.tests.kubernetes.exchange.UpstreamProgram.SCHEDULER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.tests.support.UpstreamPrograms;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Upstream's programs and ours take turns in one cluster, and continue each other's work. */
 @Tag("kubernetes")
-@LongTest
 class KubernetesExchangeTest {
 
     private static final String JSON = "application/json";
@@ -64,6 +62,7 @@ class KubernetesExchangeTest {
     }
 
     @Test
+    @Tag("integration")
     void upstreamsApiServerContinuesOurRegistry() throws IOException {
         play(
                 JSON,

@@ -3,11 +3,10 @@ package io.jarnetes.tests.kubernetes.faults;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.os.Folders;
+import io.jarnetes.tests.support.CaseTest;
+import io.jarnetes.tests.support.Cases;
 import io.jarnetes.tests.support.JavaCommand;
 import io.jarnetes.tests.support.Seeds;
-import io.jarnetes.tests.support.scenarios.Scenario;
-import io.jarnetes.tests.support.scenarios.ScenarioTest;
-import io.jarnetes.tests.support.scenarios.Scenarios;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,13 +61,10 @@ final class ControlPlaneFaultsTest {
     }
 
     static Stream<Named<PlantedBug>> bugs() {
-        return Scenarios.choose(
-                "control-plane-faults",
-                Stream.of(PlantedBug.values())
-                        .map(bug -> Scenario.in(PlantedBug.class, bug.title(), bug)));
+        return Cases.of(Stream.of(PlantedBug.values()).map(bug -> Named.of(bug.title(), bug)));
     }
 
-    @ScenarioTest
+    @CaseTest
     @MethodSource("bugs")
     void aPlantedBugIsFound(PlantedBug bug) throws IOException {
         Path logs = newFolder();

@@ -40,7 +40,7 @@ class HistoriesTest {
     Stream<DynamicTest> aSettledClusterStaysAsItIs(@TempDir Path dir)
             throws IOException, FlagException {
         OurCluster cluster = new OurCluster(dir);
-        return Seeds.slow(
+        return Seeds.of(
                         6,
                         seed -> {
                             History history = History.of(seed);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.tests.kubernetes.histories.Action.Request;
 import io.jarnetes.tests.support.Seeds;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import io.jarnetes.text.flags.FlagException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
  * take shows as a difference after a later request.
  */
 @Tag("kubernetes")
-@LongTest
 class HistoryComparisonTest {
 
     /** Enough for Pods to end, for a namespace to be emptied, and for the binder's next round. */
@@ -44,11 +42,7 @@ class HistoryComparisonTest {
             throws IOException, FlagException {
         UpstreamCluster upstream = new UpstreamCluster(dir.resolve("upstream"));
         OurCluster ours = new OurCluster(dir.resolve("ours"));
-        return Seeds.of(
-                        "histories",
-                        6,
-                        12,
-                        seed -> compare(History.withoutRaces(seed), ours, upstream))
+        return Seeds.of(6, 12, seed -> compare(History.withoutRaces(seed), ours, upstream))
                 .onClose(ours::close)
                 .onClose(upstream::close);
     }

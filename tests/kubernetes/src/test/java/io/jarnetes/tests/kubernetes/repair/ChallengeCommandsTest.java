@@ -2,12 +2,11 @@ package io.jarnetes.tests.kubernetes.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.tests.support.CaseTest;
+import io.jarnetes.tests.support.Cases;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.JavaCommand;
 import io.jarnetes.tests.support.Tools;
-import io.jarnetes.tests.support.scenarios.Scenario;
-import io.jarnetes.tests.support.scenarios.ScenarioTest;
-import io.jarnetes.tests.support.scenarios.Scenarios;
 import io.jarnetes.text.Shell;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A student's commands on a teacher's challenge, from a shell that knows another cluster. */
-@Tag("kubernetes")
+@Tag("labs")
 class ChallengeCommandsTest {
 
     private static final String DEFINITION =
@@ -50,27 +49,21 @@ class ChallengeCommandsTest {
     @TempDir Path home;
 
     static Stream<Named<Consumer<ChallengeCommandsTest>>> journeys() {
-        return Scenarios.choose(
-                "challenge-commands",
+        return Cases.of(
                 Stream.of(
-                        journey(
+                        Named.of(
                                 "continues after a kill",
                                 ChallengeCommandsTest::continuesAfterAKill),
-                        journey(
+                        Named.of(
                                 "starts once and resets",
                                 ChallengeCommandsTest::startsOnceAndResets),
-                        journey("one shell follows", ChallengeCommandsTest::follows),
-                        journey(
+                        Named.of("one shell follows", ChallengeCommandsTest::follows),
+                        Named.of(
                                 "rebuilds after an interruption",
                                 ChallengeCommandsTest::rebuilds)));
     }
 
-    private static Scenario<Consumer<ChallengeCommandsTest>> journey(
-            String name, Consumer<ChallengeCommandsTest> steps) {
-        return Scenario.in(ChallengeCommandsTest.class, name, steps);
-    }
-
-    @ScenarioTest
+    @CaseTest
     @MethodSource
     void journeys(Consumer<ChallengeCommandsTest> steps) throws IOException {
         type("mkdir -p mine other");

@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.cluster.directory.Policy;
 import io.jarnetes.cluster.up.UpProcess;
+import io.jarnetes.tests.support.CaseTest;
+import io.jarnetes.tests.support.Cases;
 import io.jarnetes.tests.support.Jar;
 import io.jarnetes.tests.support.Tools;
-import io.jarnetes.tests.support.scenarios.Scenario;
-import io.jarnetes.tests.support.scenarios.ScenarioTest;
-import io.jarnetes.tests.support.scenarios.Scenarios;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -26,8 +25,8 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests the set-up steps on a real cluster. Each run samples one group of steps. */
-@Tag("kubernetes")
+/** Tests the set-up steps on a real cluster. */
+@Tag("labs")
 @SuppressWarnings("NullAway.Init") // set before each test
 class ChallengeSetupTest {
 
@@ -59,22 +58,16 @@ class ChallengeSetupTest {
     @TempDir Path home;
 
     static Stream<Named<ThrowingConsumer<ChallengeSetupTest>>> steps() {
-        return Scenarios.choose(
-                "challenge-setup",
+        return Cases.of(
                 Stream.of(
-                        scenario("objects", ChallengeSetupTest::objects),
-                        scenario("webhook", ChallengeSetupTest::webhook),
-                        scenario("components", ChallengeSetupTest::components),
-                        scenario("files", ChallengeSetupTest::files),
-                        scenario("members", ChallengeSetupTest::members)));
+                        Named.of("objects", ChallengeSetupTest::objects),
+                        Named.of("webhook", ChallengeSetupTest::webhook),
+                        Named.of("components", ChallengeSetupTest::components),
+                        Named.of("files", ChallengeSetupTest::files),
+                        Named.of("members", ChallengeSetupTest::members)));
     }
 
-    private static Scenario<ThrowingConsumer<ChallengeSetupTest>> scenario(
-            String name, ThrowingConsumer<ChallengeSetupTest> steps) {
-        return Scenario.in(ChallengeSetupTest.class, name, steps);
-    }
-
-    @ScenarioTest
+    @CaseTest
     @MethodSource
     void steps(ThrowingConsumer<ChallengeSetupTest> group) throws Throwable {
         write("task.md", "# Mine\n\nRepair it.\n");

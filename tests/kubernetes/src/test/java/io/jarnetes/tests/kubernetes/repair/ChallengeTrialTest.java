@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.challenges.Catalog;
 import io.jarnetes.challenges.Example;
+import io.jarnetes.tests.support.CaseTest;
+import io.jarnetes.tests.support.Cases;
 import io.jarnetes.tests.support.JavaCommand;
 import io.jarnetes.tests.support.Tools;
-import io.jarnetes.tests.support.scenarios.Scenario;
-import io.jarnetes.tests.support.scenarios.ScenarioTest;
-import io.jarnetes.tests.support.scenarios.Scenarios;
 import io.jarnetes.text.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs {@code challenge test} on the built-in challenges, and on some that it must reject. */
-@Tag("kubernetes")
+@Tag("labs")
 class ChallengeTrialTest {
 
     @TempDir Path home;
@@ -32,13 +31,10 @@ class ChallengeTrialTest {
     record Flaw(String name, String file, String old, String replacement, String printed) {}
 
     static Stream<Named<String>> builtIn() {
-        return Scenarios.choose(
-                "challenges",
-                Catalog.names().stream()
-                        .map(name -> Scenario.in("challenges/" + name, name, name)));
+        return Cases.of(Catalog.names().stream().map(name -> Named.of(name, name)));
     }
 
-    @ScenarioTest
+    @CaseTest
     @MethodSource("builtIn")
     void onlyTheSolutionPasses(String name) throws IOException {
         Tools.Result result = test("%s " + name);
@@ -91,12 +87,10 @@ class ChallengeTrialTest {
                                 "kubectl",
                                 "kill $PPID; sleep 1000 #",
                                 "the test was interrupted"));
-        return Scenarios.choose(
-                "flawed-challenges",
-                flaws.map(flaw -> Scenario.in(ChallengeTrialTest.class, flaw.name(), flaw)));
+        return Cases.of(flaws.map(flaw -> Named.of(flaw.name(), flaw)));
     }
 
-    @ScenarioTest
+    @CaseTest
     @MethodSource("flaws")
     void aFlawedChallengeFails(Flaw flaw) throws IOException {
         Example example = new Example().replace(flaw.file(), flaw.old(), flaw.replacement());

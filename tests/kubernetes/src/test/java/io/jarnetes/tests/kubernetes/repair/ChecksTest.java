@@ -20,15 +20,14 @@ import io.jarnetes.kubeclient.ApiClient;
 import io.jarnetes.kubemodel.Json;
 import io.jarnetes.launcher.Commands;
 import io.jarnetes.launcher.cli.Programs;
+import io.jarnetes.tests.support.CaseTest;
+import io.jarnetes.tests.support.Cases;
 import io.jarnetes.tests.support.Checkout;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Jar;
 import io.jarnetes.tests.support.Permissions;
 import io.jarnetes.tests.support.TestPorts;
 import io.jarnetes.tests.support.Tools;
-import io.jarnetes.tests.support.scenarios.Scenario;
-import io.jarnetes.tests.support.scenarios.ScenarioTest;
-import io.jarnetes.tests.support.scenarios.Scenarios;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,7 +52,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Plays {@code goals/checks.txt}: the checks of challenges, on one cluster that it damages. */
-@Tag("kubernetes")
+@Tag("labs")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // set before the first test
 class ChecksTest {
@@ -148,21 +147,15 @@ class ChecksTest {
     }
 
     static Stream<Named<List<String>>> cases() throws IOException {
-        Stream<Scenario<List<String>>> all =
+        Stream<Named<List<String>>> all =
                 Stream.of(Files.readString(DATA.resolve("checks.txt")).split("\n== ", -1))
                         .skip(1)
                         .map(text -> text.lines().filter(line -> !line.matches("(#.*)?")).toList())
-                        .map(lines -> scenario(lines.getFirst(), lines.subList(1, lines.size())));
-        return Scenarios.choose("challenge-checks", all);
+                        .map(lines -> Named.of(lines.getFirst(), lines.subList(1, lines.size())));
+        return Cases.of(all);
     }
 
-    private static Scenario<List<String>> scenario(String name, List<String> lines) {
-        String file = Checkout.root().relativize(DATA.resolve("checks.txt")).toString();
-        return new Scenario<>(
-                name, lines, changes -> changes.sections(file, "== (.*)").contains(name));
-    }
-
-    @ScenarioTest
+    @CaseTest
     @MethodSource
     void cases(List<String> lines) throws Exception {
         String port = String.valueOf(TestPorts.take(1).getFirst());

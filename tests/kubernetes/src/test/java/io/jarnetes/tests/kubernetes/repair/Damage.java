@@ -1,7 +1,6 @@
 package io.jarnetes.tests.kubernetes.repair;
 
 import io.jarnetes.tests.support.Checkout;
-import io.jarnetes.tests.support.scenarios.Changes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -40,12 +39,6 @@ record Damage(String name, Map<String, String> fields, List<String> commands) {
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("damage.txt lacks " + name));
-    }
-
-    boolean isAmong(Changes changes) {
-        String typed = String.join("\n", commands) + "\n" + field("repair") + "\n" + field("check");
-        return changes.sections(DATA + "damage.txt", "== (.*)").contains(name)
-                || changes.touchFunctions(DATA + "damage.sh", typed);
     }
 
     String field(String key) {

@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.kubemodel.Trees;
 import io.jarnetes.status.Recorder;
 import io.jarnetes.status.Transcript;
-import io.jarnetes.tests.support.scenarios.Scenario;
-import io.jarnetes.tests.support.scenarios.ScenarioTest;
+import io.jarnetes.tests.support.CaseTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,14 +25,14 @@ import tools.jackson.databind.JsonNode;
 /**
  * Does each kind of damage in {@code damage.txt} to a cluster of its own, and repairs it with the
  * commands that {@code status} prints. With {@code -Drecord=true}, it also writes the transcripts
- * that the first tier replays.
+ * that the quick tests replay.
  *
  * <p>Each is tried with and without a restart. Afterwards, a new Deployment must become ready, and
  * the old objects must be there.
  *
  * <p>A recording replaces paths, ports, members' IDs and dates, and leaves out small keys.
  */
-@Tag("kubernetes")
+@Tag("labs")
 class DamageTest {
 
     private static final String OLD_OBJECTS =
@@ -42,21 +41,19 @@ class DamageTest {
     @TempDir static Path home;
 
     static Stream<Named<Future<?>>> startedCases() throws IOException {
-        List<Scenario<Callable<?>>> cases = new ArrayList<>();
+        List<Named<Callable<?>>> cases = new ArrayList<>();
         for (Damage damage : Damage.all()) {
             for (boolean restart : List.of(false, true)) {
                 if (!damage.finding(restart).equals("refused")) {
                     String name = damage.name() + (restart ? ", restarted" : ", running");
-                    cases.add(
-                            new Scenario<>(
-                                    name, () -> play(name, damage, restart), damage::isAmong));
+                    cases.add(Named.of(name, () -> play(name, damage, restart)));
                 }
             }
         }
-        return SideBySide.start("damage", cases.stream());
+        return SideBySide.start(cases.stream());
     }
 
-    @ScenarioTest
+    @CaseTest
     @MethodSource("startedCases")
     void theCommandsOfStatusRepairIt(Future<?> result) throws Exception {
         result.get();

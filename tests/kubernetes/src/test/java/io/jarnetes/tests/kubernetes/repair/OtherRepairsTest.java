@@ -2,13 +2,12 @@ package io.jarnetes.tests.kubernetes.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.tests.support.CaseTest;
+import io.jarnetes.tests.support.Cases;
 import io.jarnetes.tests.support.Checkout;
 import io.jarnetes.tests.support.JavaCommand;
 import io.jarnetes.tests.support.TestPorts;
 import io.jarnetes.tests.support.Tools;
-import io.jarnetes.tests.support.scenarios.Scenario;
-import io.jarnetes.tests.support.scenarios.ScenarioTest;
-import io.jarnetes.tests.support.scenarios.Scenarios;
 import io.jarnetes.text.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,12 +21,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Plays {@code other-repairs.txt}: a challenge must accept more than its own solution. */
-@Tag("kubernetes")
+@Tag("labs")
 class OtherRepairsTest {
 
     private static final String CASES = "tests/kubernetes/src/test/testdata/other-repairs.txt";
     private static final String FUNCTIONS = "tests/kubernetes/src/test/testdata/other-repairs.sh";
-    private static final String HEADING = "== (.*)";
 
     /** Only {@code timeout} ends a loop of the repair, so it must come before the tools' limit. */
     private static final String SESSION =
@@ -42,26 +40,19 @@ class OtherRepairsTest {
     record Repair(String challenge, String commands) {}
 
     static Stream<Named<Repair>> repairs() throws IOException {
-        return Scenarios.choose(
-                "other-repairs",
+        return Cases.of(
                 Stream.of(Files.readString(Checkout.path(CASES)).split("\n== ", -1))
                         .skip(1)
                         .map(section -> section.split("\n", 2))
-                        .map(parts -> scenario(parts[0], parts[1])));
+                        .map(parts -> repair(parts[0], parts[1])));
     }
 
-    private static Scenario<Repair> scenario(String name, String commands) {
+    private static Named<Repair> repair(String name, String commands) {
         String challenge = name.substring(0, name.indexOf(':'));
-        return new Scenario<>(
-                name,
-                new Repair(challenge, commands),
-                changes ->
-                        changes.sections(CASES, HEADING).contains(name)
-                                || changes.touchFunctions(FUNCTIONS, commands)
-                                || changes.touch("challenges/" + challenge + "/challenge.yaml"));
+        return Named.of(name, new Repair(challenge, commands));
     }
 
-    @ScenarioTest
+    @CaseTest
     @MethodSource("repairs")
     void solvesItsChallenge(Repair repair) throws IOException {
         Files.writeString(

@@ -2,15 +2,13 @@ package io.jarnetes.tests.kubernetes.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.jarnetes.tests.support.scenarios.Scenario;
-import io.jarnetes.tests.support.scenarios.ScenarioTest;
+import io.jarnetes.tests.support.CaseTest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -48,7 +46,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>The histories have no changes of membership, crashes, folders of another cluster's members, or
  * second accidents. The commands that salvage a named place aren't run.
  */
-@Tag("kubernetes")
+@Tag("labs")
 class RepairPropertyTest {
 
     private static final int SEEDS = Integer.getInteger("rounds", 16);
@@ -62,23 +60,18 @@ class RepairPropertyTest {
 
     static Stream<Named<Future<?>>> startedSeeds() {
         return SideBySide.start(
-                "repairs",
                 Stream.concat(
                         IntStream.rangeClosed(1, SEEDS)
-                                .mapToObj(seed -> scenario("seed " + seed, () -> play(home, seed))),
+                                .mapToObj(seed -> Named.of("seed " + seed, () -> play(home, seed))),
                         IntStream.concat(
                                         IntStream.rangeClosed(1, REPLACEMENTS),
                                         RESTORES.stream().mapToInt(n -> n))
                                 .distinct()
                                 .mapToObj(seed ->
-                                        scenario("by hand " + seed, () -> playByHand(seed)))));
+                                        Named.of("by hand " + seed, () -> playByHand(seed)))));
     }
 
-    private static Scenario<Callable<?>> scenario(String name, Callable<?> play) {
-        return new Scenario<>(name, play, _ -> false);
-    }
-
-    @ScenarioTest
+    @CaseTest
     @MethodSource("startedSeeds")
     void followingTheAdviceLosesNothing(Future<?> result) throws Exception {
         result.get();

@@ -1,7 +1,6 @@
 package io.jarnetes.tests.kubernetes.repair;
 
-import io.jarnetes.tests.support.scenarios.Scenario;
-import io.jarnetes.tests.support.scenarios.Scenarios;
+import io.jarnetes.tests.support.Cases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -11,17 +10,17 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 
-/** Runs several scenarios at once, because they spend most of their time waiting. */
+/** Runs several cases at once, because they spend most of their time waiting. */
 final class SideBySide {
 
     private static final int THREADS = Integer.getInteger("clusters", 3);
 
     private SideBySide() {}
 
-    static Stream<Named<Future<?>>> start(String feature, Stream<Scenario<Callable<?>>> cases) {
+    static Stream<Named<Future<?>>> start(Stream<Named<Callable<?>>> cases) {
         ExecutorService threads = Executors.newFixedThreadPool(THREADS);
         List<Named<Future<?>>> started = new ArrayList<>();
-        for (Named<Callable<?>> each : Scenarios.choose(feature, cases).toList()) {
+        for (Named<Callable<?>> each : Cases.of(cases).toList()) {
             started.add(Named.of(each.getName(), threads.submit(each.getPayload())));
         }
         return started.stream().onClose(threads::close);

@@ -15,7 +15,6 @@ import io.jarnetes.launcher.cli.StopCommand;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Jar;
 import io.jarnetes.tests.support.Tools;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +36,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The exercises of a course for administrators, one after the other, on one detached cluster. */
 @Tag("kubernetes")
-@LongTest
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @SuppressWarnings("NullAway.Init") // set before all tests
 class AdministratorTest {

@@ -3,9 +3,7 @@ package io.jarnetes.tests.kubernetes.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.tests.support.Jar;
-import io.jarnetes.tests.support.Seeds;
 import io.jarnetes.tests.support.Tools;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A whole {@code up} that is restarted with another emulated version. */
 @Tag("kubernetes")
-@LongTest
 class EmulatedUpTest {
 
     @TempDir Path dir;
@@ -24,8 +21,7 @@ class EmulatedUpTest {
     @Test
     void theClusterWorksAndWarns() throws IOException {
         List<Integer> minors = List.of(33, 34, 35, 36, 37, 33);
-        int starts = Seeds.rounds("emulated restarts", 1, minors.size());
-        for (int i = 0; i < starts; i++) {
+        for (int i = 0; i < minors.size(); i++) {
             try (Jar jar = up(minors.get(i))) {
                 Tools tools = ready(jar, minors.get(i));
                 tools.ok("kubectl create namespace n" + i);

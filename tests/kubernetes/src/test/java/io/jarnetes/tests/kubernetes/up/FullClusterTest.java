@@ -11,9 +11,7 @@ import io.jarnetes.net.kubeconfig.KubeConfig;
 import io.jarnetes.tests.support.Checkout;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Jar;
-import io.jarnetes.tests.support.Seeds;
 import io.jarnetes.tests.support.Tools;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +44,6 @@ import tools.jackson.databind.node.ObjectNode;
  * -Dfiller=PATTERN} chooses by the names of fillers and collectors.
  */
 @Tag("kubernetes")
-@LongTest
 @Timeout(2400)
 class FullClusterTest {
     private static final String FULL = "memory is nearly full";
@@ -109,10 +106,8 @@ class FullClusterTest {
                 Stream.of(Filler.values())
                         .flatMap(filler ->
                                 Stream.of(Collector.values()).map(each -> new Case(filler, each)));
-        String wanted = System.getProperty("filler", "");
-        return wanted.isEmpty()
-                ? Seeds.pick("full clusters", 1, all)
-                : all.filter(each -> Pattern.compile(wanted).matcher(each.toString()).find());
+        Pattern wanted = Pattern.compile(System.getProperty("filler", ""));
+        return all.filter(each -> wanted.matcher(each.toString()).find());
     }
 
     @AfterEach

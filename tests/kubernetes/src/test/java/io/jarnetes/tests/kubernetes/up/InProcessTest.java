@@ -6,7 +6,6 @@ import io.jarnetes.launcher.ControlPlane;
 import io.jarnetes.launcher.Progress;
 import io.jarnetes.launcher.UpOptions;
 import io.jarnetes.tests.support.Tools;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A {@link ControlPlane} in another program's JVM, whose output it must not touch. */
 @Tag("kubernetes")
-@LongTest
 class InProcessTest {
 
     private static final long LIMIT_SECONDS = 300;

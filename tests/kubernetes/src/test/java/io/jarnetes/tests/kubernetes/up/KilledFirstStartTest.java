@@ -26,7 +26,6 @@ import io.jarnetes.launcher.cli.UpCommand;
 import io.jarnetes.os.Folders;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Jar;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -51,7 +50,6 @@ import org.junit.jupiter.api.io.TempDir;
  * that moment is what {@code kill -9} would leave.
  */
 @Tag("kubernetes")
-@LongTest
 class KilledFirstStartTest {
 
     private static final List<String> SMALL =

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.tests.support.Jar;
 import io.jarnetes.tests.support.Tools;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** How {@code up} starts, stops, survives kills and reports errors, as a process. */
 @Tag("kubernetes")
-@LongTest
 class LifeCycleTest {
 
     @TempDir Path dir;
@@ -43,6 +41,7 @@ class LifeCycleTest {
     }
 
     @Test
+    @Tag("integration")
     void stateSurvivesAStopAndAKill() throws IOException {
         List<Integer> ports;
         try (Jar jar = Jar.start(dir, up())) {

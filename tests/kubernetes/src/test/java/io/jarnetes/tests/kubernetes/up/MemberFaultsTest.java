@@ -19,7 +19,6 @@ import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Jar;
 import io.jarnetes.tests.support.JavaCommand;
 import io.jarnetes.tests.support.Tools;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import io.jarnetes.text.Shell;
 import java.io.IOException;
 import java.net.URI;
@@ -45,7 +44,6 @@ import tools.jackson.databind.json.JsonMapper;
  * routes.
  */
 @Tag("kubernetes")
-@LongTest
 @SuppressWarnings("NullAway.Init") // set before all tests
 class MemberFaultsTest {
     @TempDir static Path home;

@@ -9,10 +9,9 @@ import io.jarnetes.launcher.cli.LogsCommand;
 import io.jarnetes.launcher.cli.SnapshotCommand;
 import io.jarnetes.launcher.cli.UpCommand;
 import io.jarnetes.os.Folders;
+import io.jarnetes.tests.support.CaseTest;
+import io.jarnetes.tests.support.Cases;
 import io.jarnetes.tests.support.Eventually;
-import io.jarnetes.tests.support.scenarios.Scenario;
-import io.jarnetes.tests.support.scenarios.ScenarioTest;
-import io.jarnetes.tests.support.scenarios.Scenarios;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,12 +41,10 @@ class MembersTest {
                     new Change("typo", 1, MembersTest::loseTheQuorumToATypo));
 
     static Stream<Named<Change>> changes() {
-        return Scenarios.choose(
-                "members",
-                CHANGES.stream().map(each -> Scenario.in(MembersTest.class, each.name(), each)));
+        return Cases.of(CHANGES.stream().map(each -> Named.of(each.name(), each)));
     }
 
-    @ScenarioTest
+    @CaseTest
     @MethodSource
     void changes(Change change, @TempDir Path home) throws Throwable {
         try (MemberLab lab = new MemberLab(home, change.members())) {

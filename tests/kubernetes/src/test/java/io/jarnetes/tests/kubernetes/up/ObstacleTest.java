@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.jarnetes.Main;
 import io.jarnetes.tests.support.Jar;
 import io.jarnetes.tests.support.TestPorts;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
  * exit status 1.
  */
 @Tag("kubernetes")
-@LongTest
 class ObstacleTest {
 
     private static final int JAVA_8 = 52;

@@ -37,6 +37,7 @@ import tools.jackson.databind.node.ObjectNode;
  * class only once at a time.
  */
 @Tag("kubernetes")
+@Tag("integration")
 class OldDataTest {
 
     private static final Path DATA = Checkout.path("tests/kubernetes/src/test/testdata/old-data");

@@ -2,13 +2,12 @@ package io.jarnetes.tests.kubernetes.up;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.jarnetes.tests.support.CaseTest;
+import io.jarnetes.tests.support.Cases;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Jar;
 import io.jarnetes.tests.support.TestPorts;
 import io.jarnetes.tests.support.Tools;
-import io.jarnetes.tests.support.scenarios.Scenario;
-import io.jarnetes.tests.support.scenarios.ScenarioTest;
-import io.jarnetes.tests.support.scenarios.Scenarios;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +22,7 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The exam's exercises on {@code up --static-pods}. The sample chooses one group of them. */
+/** The exam's exercises on {@code up --static-pods}. */
 @Tag("kubernetes")
 @SuppressWarnings("NullAway.Init") // set before each test
 class StaticPodsTest {
@@ -37,21 +36,15 @@ class StaticPodsTest {
     private Tools tools;
 
     static Stream<Named<ThrowingConsumer<StaticPodsTest>>> exercises() {
-        return Scenarios.choose(
-                "static-pods",
+        return Cases.of(
                 Stream.of(
-                        scenario("mistakes", StaticPodsTest::mistakes),
-                        scenario("restore", StaticPodsTest::restore),
-                        scenario("restart", StaticPodsTest::restart),
-                        scenario("members", StaticPodsTest::members)));
+                        Named.of("mistakes", StaticPodsTest::mistakes),
+                        Named.of("restore", StaticPodsTest::restore),
+                        Named.of("restart", StaticPodsTest::restart),
+                        Named.of("members", StaticPodsTest::members)));
     }
 
-    private static Scenario<ThrowingConsumer<StaticPodsTest>> scenario(
-            String name, ThrowingConsumer<StaticPodsTest> steps) {
-        return Scenario.in(StaticPodsTest.class, name, steps);
-    }
-
-    @ScenarioTest
+    @CaseTest
     @MethodSource
     void exercises(ThrowingConsumer<StaticPodsTest> group) throws Throwable {
         start("--static-pods", "--members=1");

@@ -19,7 +19,6 @@ import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Jar;
 import io.jarnetes.tests.support.TestPorts;
 import io.jarnetes.tests.support.Tools;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** How each way of starting behaves when the cluster can't become ready. */
 @Tag("kubernetes")
-@LongTest
 class UnreadyTest {
     @TempDir Path home;
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.jarnetes.tests.simulation.cluster.checks.Happening;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -16,29 +15,29 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Simulated clusters from seeds. {@code -Dsimulation.seeds=N} sets their number; {@code
- * hack/simulate} runs more of them, and replays single ones.
+ * Simulated clusters from seeds. {@code hack/simulate} runs more of them, and replays single ones.
  */
 final class SimulationTest {
-    private static final long SEEDS = 3000;
+    private static final int FEW_BLOCKS = 2;
+    private static final int MANY_BLOCKS = 12;
     private static final long SEEDS_A_TEST = 250;
-    private static final long FIRST_TIER_SEEDS = 40;
+    private static final long QUICK_SEEDS = 40;
     private static final long MAX_SEEDS_TO_FIND_A_FAULT = 200;
     private static final int WORKERS = 2;
 
     @TestFactory
-    @Tag("simulation")
+    @Tag("etcd")
+    @Tag("integration")
     Stream<DynamicTest> seeds() {
-        long count = Long.getLong("simulation.seeds", SEEDS);
-        LongStream blocks = LongStream.range(0, (count + SEEDS_A_TEST - 1) / SEEDS_A_TEST);
-        return io.jarnetes.tests.support.Seeds.pick("seeds", 2, blocks.boxed())
-                .map(block -> block * SEEDS_A_TEST)
+        // Each of these is the number of a block of seeds, from 1.
+        return io.jarnetes.tests.support.Seeds.range(FEW_BLOCKS, MANY_BLOCKS)
+                .mapToObj(block -> (block - 1) * SEEDS_A_TEST)
                 .map(first -> DynamicTest.dynamicTest("seeds from " + first, () -> some(first)));
     }
 
     @Test
     void aFewSeeds() {
-        assertThat(run(0, FIRST_TIER_SEEDS).writes()).isGreaterThan(FIRST_TIER_SEEDS * 100);
+        assertThat(run(0, QUICK_SEEDS).writes()).isGreaterThan(QUICK_SEEDS * 100);
     }
 
     private static Seeds.Total run(long first, long count) {
@@ -101,7 +100,7 @@ final class SimulationTest {
      * commits in this way.
      */
     @Test
-    @Tag("simulation")
+    @Tag("etcd")
     void patchedLeadersCommitEntriesOfOldTerms() {
         LongFunction<Report> patched = PlantedFault.COMMIT_OLD_TERM.runner();
         assertThat(
@@ -120,8 +119,7 @@ final class SimulationTest {
 
     /** The checks work: every planted fault is found, and its seed reproduces the failure. */
     @ParameterizedTest
-    @Tag("simulation")
-    @LongTest
+    @Tag("etcd")
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void plantedFaultsAreFound(PlantedFault fault) {
         Seeds.Failure found = Seeds.of(fault, 0, MAX_SEEDS_TO_FIND_A_FAULT).run(WORKERS);

@@ -238,7 +238,7 @@ class BadInputTest {
     @TestFactory
     @Tag("slow")
     Stream<DynamicTest> damagedTruncatedAndForeignFiles() {
-        return Seeds.slow(
+        return Seeds.of(
                 12,
                 seed -> {
                     Random random = new Random(seed);

@@ -3,7 +3,6 @@ package io.jarnetes.tests.simulation.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.jarnetes.tests.support.Seeds;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.util.EnumSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -19,11 +18,10 @@ class MemberSimulationTest {
     private static final int SEEDS = 3;
 
     @TestFactory
-    @Tag("crash")
-    @LongTest
+    @Tag("etcd")
+    @Tag("integration")
     Stream<DynamicTest> aCrashAtEveryPoint() {
         return Seeds.of(
-                "points",
                 1,
                 SEEDS,
                 seed -> {
@@ -41,6 +39,6 @@ class MemberSimulationTest {
     @TestFactory
     @Tag("slow")
     Stream<DynamicTest> crashAfterCrash() {
-        return Seeds.slow(20, seed -> Scenario.crashAfterCrash(seed, 12));
+        return Seeds.of(20, seed -> Scenario.crashAfterCrash(seed, 12));
     }
 }

@@ -21,7 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs the crash tests with planted faults. A test that doesn't find its fault tests nothing. */
-@Tag("crash")
+@Tag("etcd")
+@Tag("integration")
 class PlantedFaultsTest {
     private static final int MOST_SEEDS = 60;
     private static final int CRASHES = 12;

@@ -6,7 +6,6 @@ import io.jarnetes.etcd.storage.bbolt.Db;
 import io.jarnetes.etcd.storage.bbolt.Options;
 import io.jarnetes.etcd.storage.disk.Disk;
 import io.jarnetes.tests.support.Seeds;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,10 +36,10 @@ class StorageCrashTest {
     }
 
     @Test
-    @Tag("crash")
-    @LongTest
+    @Tag("etcd")
+    @Tag("integration")
     void acknowledgedWritesSurviveAKill() {
-        int kills = Integer.getInteger("kills", Seeds.rounds("kills", 40, 320));
+        int kills = Integer.getInteger("kills", Seeds.rounds(40, 320));
         Seeds.run(seed -> killWriters(kills, seed));
     }
 

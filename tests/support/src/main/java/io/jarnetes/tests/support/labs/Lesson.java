@@ -1,7 +1,6 @@
 package io.jarnetes.tests.support.labs;
 
 import io.jarnetes.tests.support.Checkout;
-import io.jarnetes.tests.support.scenarios.Scenario;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 
 /**
  * A page of {@code docs/labs}, or a {@link Guide}: text and {@code console} blocks. In these, a
@@ -64,25 +64,18 @@ public final class Lesson {
     }
 
     /** The pages that need no worker. */
-    public static Stream<Scenario<Path>> withoutWorkers() throws IOException {
-        return pages(ENGLISH).stream().filter(page -> !needsWorkers(page)).map(Lesson::scenario);
+    public static Stream<Named<Path>> withoutWorkers() throws IOException {
+        return pages(ENGLISH).stream().filter(page -> !needsWorkers(page)).map(Lesson::named);
     }
 
     /** The pages that run real Pods. */
-    public static Stream<Scenario<Path>> withWorkers() throws IOException {
-        return pages(ENGLISH).stream().filter(Lesson::needsWorkers).map(Lesson::scenario);
+    public static Stream<Named<Path>> withWorkers() throws IOException {
+        return pages(ENGLISH).stream().filter(Lesson::needsWorkers).map(Lesson::named);
     }
 
-    private static Scenario<Path> scenario(Path page) {
+    private static Named<Path> named(Path page) {
         String name = page.getFileName().toString().replace(".md", "");
-        return new Scenario<>(
-                name,
-                page,
-                changes ->
-                        changes.touch("docs/labs/" + name + ".md")
-                                || changes.touch("docs/labs/zh-TW/" + name + ".md")
-                                || changes.sections("docs/labs/checks.txt", "\\[(.*)]")
-                                        .contains(name));
+        return Named.of(name, page);
     }
 
     private static boolean needsWorkers(Path page) {

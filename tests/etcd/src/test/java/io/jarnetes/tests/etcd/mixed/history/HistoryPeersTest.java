@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The model accepts and refuses the right histories. Operations here don't overlap. */
-@Tag("cluster")
+@Tag("etcd")
 final class HistoryPeersTest {
     private static final Entry A = new Entry("k", "a", 2, 2, 1);
     private static final Entry B = new Entry("k", "b", 2, 3, 2);

@@ -11,7 +11,6 @@ import io.jarnetes.tests.etcd.mixed.cluster.Upstream;
 import io.jarnetes.tests.etcd.mixed.history.Request.Kind;
 import io.jarnetes.tests.support.Eventually;
 import io.jarnetes.tests.support.Seeds;
-import io.jarnetes.tests.support.scenarios.LongTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,10 +30,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code -Dmembers=GO} runs upstream's etcd instead, which checks the model.
  *
  * <p>Porcupine checks the requests and watches against the model in {@code tests/tools/porcupine}.
- * After changing that, delete {@code .cache/peers/porcupine}.
  */
-@Tag("cluster")
-@LongTest
+@Tag("etcd")
+@Tag("integration")
 final class LinearizabilityPeersTest {
     private static final Implementation MEMBERS =
             Implementation.valueOf(System.getProperty("members", "JAVA"));
@@ -59,7 +57,7 @@ final class LinearizabilityPeersTest {
     private record Step(Fault fault, boolean hitsLeader) {}
 
     static LongStream seeds() {
-        return Seeds.block("linearizability", 1, 5);
+        return Seeds.range(1, 5);
     }
 
     @ParameterizedTest(name = "seed {0}")

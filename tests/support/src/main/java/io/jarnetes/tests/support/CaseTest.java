@@ -1,4 +1,4 @@
-package io.jarnetes.tests.support.scenarios;
+package io.jarnetes.tests.support;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -7,19 +7,18 @@ import java.lang.annotation.Target;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /**
- * A parameterized test whose {@code @MethodSource} returns {@link Scenarios#choose}.
+ * A parameterized test whose {@code @MethodSource} returns {@link Cases#of}. A case is one whole
+ * job of a user, such as a challenge, a lesson or a repair.
  *
- * <p>The longest cases take seven minutes alone, and three times as long beside other modules. Each
- * of their steps has a limit of its own, so the whole needs only a generous one.
+ * <p>The longest cases take seven minutes alone, and three times as long on a busy machine. Each of
+ * their steps has a limit of its own, so the whole needs only a generous one.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
-@Tag("scenario")
+@Tag("cases")
 @Timeout(value = 45, unit = TimeUnit.MINUTES)
-@ExtendWith(Results.class)
-public @interface ScenarioTest {}
+public @interface CaseTest {}
