@@ -23,8 +23,13 @@ jobs:
   test:
     needs: check
     uses: ./.github/workflows/test.yml
+
+  # With a fixed seed, so that running a release again gives the same result.
+  long:
+    needs: check
+    uses: ./.github/workflows/nightly.yml
     with:
-      sample: all
+      seed: '0'
 
   # The training of the start-up caches runs the JVM, so each architecture has a runner of its own.
   files:
@@ -42,6 +47,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+          cache: maven
       - run: hack/release files
         env:
           JARNETES_URL: ${{ github.server_url }}/${{ github.repository }}
@@ -52,7 +58,7 @@ jobs:
           if-no-files-found: error
 
   image:
-    needs: [test, files]
+    needs: [test, long, files]
     strategy:
       matrix:
         runner: [ubuntu-24.04, ubuntu-24.04-arm]
